@@ -66,12 +66,12 @@ record ChainMirror(NodeSetup setup) {
     /** Stops the node when it is through or stuck, and returns what it said last. */
     private static NodeStatus watch(Node node, Duration patience) throws InterruptedException {
         try {
-            NodeStatus status = status(node);
+            NodeStatus status = status(node, patience);
             Duration idle = Duration.ZERO;
             while (!hasCaughtUp(status) && idle.compareTo(patience) < 0) {
                 Thread.sleep(LOOK_EVERY);
                 long before = status.chain().height();
-                status = status(node);
+                status = status(node, patience);
                 idle = status.chain().height() > before ? Duration.ZERO : idle.plus(LOOK_EVERY);
             }
             return status;
@@ -80,11 +80,15 @@ record ChainMirror(NodeSetup setup) {
         }
     }
 
-    private static NodeStatus status(Node node) throws InterruptedException {
+    private static NodeStatus status(Node node, Duration patience) throws InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
         while (true) {
             try {
                 return node.status();
             } catch (NodeUnavailableException busy) {
+                if (System.nanoTime() - end > 0) {
+                    throw busy;
+                }
                 LOG.debug("asks again: {}", busy.getMessage());
                 Thread.sleep(LOOK_EVERY);
             }
