@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * @param value of each, in units of 10^-8 TIME
  */
 public record CoinSupply(GenesisFunds treasury, long value) {
-    /** Outputs of one transaction: a tenth of what would fit. */
-    private static final int BATCH = 250;
+    /** Outputs of one transaction: 110 kB, a fifth of what a call takes. */
+    private static final int BATCH = 2_000;
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
