@@ -11,6 +11,8 @@ enum Mistake {
     NONE,
     /** It agrees whoever has its yes already. */
     YES_TO_TWO,
+    /** It agrees as soon as it has started, though it may have forgotten a yes. */
+    YES_AFTER_START,
     /** It goes and says nothing. */
     NO_GOODBYE,
     /** It stops on answers that nobody is bound by any more. */
@@ -31,6 +33,7 @@ enum Mistake {
     Duration insteadOf(StopTimer timer, Duration after) {
         return switch (timer) {
             case StopTimer.QuestionEnds _ when this == STOPS_LATE -> Duration.ofHours(1);
+            case StopTimer.YesForgotten _ when this == YES_AFTER_START -> Duration.ZERO;
             default -> after;
         };
     }

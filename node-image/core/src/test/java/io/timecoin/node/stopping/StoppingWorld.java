@@ -49,6 +49,8 @@ final class StoppingWorld {
         Optional<Stopping> machine = Optional.empty();
         boolean told;
         int life;
+        long agreedAt = Long.MIN_VALUE / 2;
+        int agreedInLife;
         long diedAt = Long.MIN_VALUE / 2;
 
         Node(PublicKey key) {
@@ -204,6 +206,9 @@ final class StoppingWorld {
     }
 
     private void send(Node from, List<PublicKey> to, StopMessage message) {
+        if (message instanceof StopMessage.StopAnswer answer && answer.agrees()) {
+            checkYes(from);
+        }
         Stream<Node> receivers = nodes.stream().filter(node -> to.contains(node.key));
         receivers.forEach(other ->
                 deliver(from, other, () -> step(other, new StopEvent.Received(from.key, message))));
@@ -219,6 +224,16 @@ final class StoppingWorld {
                         step(node, new StopEvent.TimerFired(timer));
                     }
                 });
+    }
+
+    /** A process cannot know who has the yes of the one before it. */
+    private void checkYes(Node giver) {
+        if (giver.agreedInLife != giver.life
+                && now - giver.agreedAt < Stopping.QUESTION.toMillis()) {
+            violation = Optional.of("a yes is given while one of an earlier start may be in use");
+        }
+        giver.agreedAt = now;
+        giver.agreedInLife = giver.life;
     }
 
     /** Whoever goes leaves a quorum, but for those that died a moment ago. */
