@@ -9,11 +9,13 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.LittleEndian;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
@@ -77,6 +79,7 @@ class ProvenFinalityTest {
                         GENESIS,
                         ChainState.genesis(GENESIS),
                         GENESIS.memberSet(),
+                        new BlockTerms(RuleSet.FIRST),
                         List.of(joining(SIGNERS.getLast())),
                         0);
         show(joined, SIGNERS.subList(0, 3));
@@ -115,6 +118,7 @@ class ProvenFinalityTest {
                         GENESIS,
                         ChainState.genesis(GENESIS),
                         GENESIS.memberSet(),
+                        new BlockTerms(RuleSet.FIRST),
                         List.of(joining(signer(5))),
                         0);
         show(forged, SIGNERS.subList(0, 1));
@@ -129,7 +133,14 @@ class ProvenFinalityTest {
         certify(SIGNERS);
         Block quiet = BlockBuilder.next(GENESIS, ChainState.genesis(GENESIS), GENESIS.memberSet());
         MemberSet four = new MemberSet(SIGNERS.stream().map(ProvenFinalityTest::member).toList());
-        Block late = BlockBuilder.next(GENESIS, after(quiet), four, List.of(joining(signer(5))), 0);
+        Block late =
+                BlockBuilder.next(
+                        GENESIS,
+                        after(quiet),
+                        four,
+                        new BlockTerms(RuleSet.FIRST),
+                        List.of(joining(signer(5))),
+                        0);
         node.answer("getmembershipchanges", "[2]");
         show(late, SIGNERS);
 

@@ -105,4 +105,13 @@ class SendTest {
         assertThat(shell.node().calls()).doesNotContain(StubNode.SOCKET);
         assertThat(Files.readAllBytes(shell.wallet())).isEqualTo(before);
     }
+
+    @Test
+    void changeIsFreeByTheSecondRules() {
+        shell.node().answer("getrules", "{\"inForce\":2}");
+
+        assertThat(shell.run("send", RECEIVER, "12.5", "--dry-run")).isZero();
+
+        assertThat(shell.out()).contains("fee     0.01250000", "change  7.48750000");
+    }
 }

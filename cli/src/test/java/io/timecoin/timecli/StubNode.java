@@ -35,6 +35,8 @@ final class StubNode implements AutoCloseable {
     StubNode() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
+        // As a node of 1.0.0 does, until a test prepares an answer.
+        refuse("getrules", "{\"code\":-32601,\"message\":\"no such method\"}");
         server.start();
     }
 
@@ -47,6 +49,7 @@ final class StubNode implements AutoCloseable {
      * @param json of the result
      */
     void answer(String method, String json) {
+        errors.remove(method);
         results.put(method, json);
     }
 

@@ -1,6 +1,7 @@
 package io.timecoin.wallet;
 
 import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.wallet.WalletException.Reason;
 import java.math.BigDecimal;
@@ -11,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the coins of a payment. The fee is a share of all outputs, change included (protocol.md, Transactions), so
- * the choice with the smallest sum is the cheapest.
+ * Chooses the coins of a payment. By the first rules the fee is a share of all outputs, change included (protocol.md,
+ * Transactions), so the choice with the smallest sum is the cheapest.
  */
 public final class CoinSelection {
     /** Inputs of one transaction: each takes 144 bytes with its proof and a signature check of every masternode. */
@@ -21,7 +22,7 @@ public final class CoinSelection {
     private CoinSelection() {}
 
     /**
-     * The cheapest choice found that pays an amount.
+     * The cheapest choice found that pays an amount, with a fee that is enough under any rules and wherever the change goes.
      *
      * @param coins that may be spent now
      * @param amount units of 10^-8 TIME
@@ -51,6 +52,21 @@ public final class CoinSelection {
                         Comparator.comparingLong(Payment::fee)
                                 .thenComparingInt(payment -> payment.coins().size()))
                 .orElseThrow(() -> insufficient(ascending, amount));
+    }
+
+    /**
+     * The same with the least fee of these rules, provided that the change goes to the owner of the payment's first coin.
+     *
+     * @throws WalletException if the coins do not suffice
+     */
+    public static Payment pay(List<Coin> coins, long amount, RuleSet rules) throws WalletException {
+        Payment payment = pay(coins, amount);
+        long fee = Fees.least(amount);
+        long change = sum(payment.coins()) - amount - fee;
+        // No coin is needless, so the change is less than any of them: its owner gains nothing.
+        return rules.chargesGains() && change >= Fees.DUST
+                ? new Payment(payment.coins(), amount, change, fee)
+                : payment;
     }
 
     /**

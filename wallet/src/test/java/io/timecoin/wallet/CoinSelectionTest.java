@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.wallet.WalletException.Reason;
 import java.util.ArrayList;
@@ -118,6 +119,23 @@ class CoinSelectionTest {
                                 + 2 * Fees.DUST
                                 + Fees.MINIMUM);
         assertThat(payment.change() == 0 || payment.change() >= Fees.DUST).isTrue();
+    }
+
+    @Property
+    void byTheSecondRulesTheOwnerOfTheFirstCoinGainsNothingByTheChange(
+            @ForAll @Size(min = 1, max = 12)
+                    List<@LongRange(min = 100_000_000, max = 1L << 50) Long> values,
+            @ForAll @LongRange(min = 1, max = 99) long percent)
+            throws WalletException {
+        long[] held = values.stream().mapToLong(Long::longValue).toArray();
+        long amount = LongStream.of(held).sum() / 100 * percent;
+
+        Payment payment = CoinSelection.pay(coins(held), amount, RuleSet.SECOND);
+
+        assertThat(payment.fee()).isBetween(Fees.least(amount), Fees.least(amount) + Fees.DUST);
+        assertThat(payment.change()).isLessThan(payment.coins().getFirst().value());
+        assertThat(amount + payment.change() + payment.fee())
+                .isEqualTo(payment.coins().stream().mapToLong(Coin::value).sum());
     }
 
     private static List<Coin> coins(long... values) {

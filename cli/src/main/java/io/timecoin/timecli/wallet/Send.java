@@ -11,6 +11,7 @@ import io.timecoin.cli.FinalityWatch;
 import io.timecoin.cli.Typed;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.operator.platform.NodeCoins;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
@@ -46,6 +47,9 @@ import picocli.CommandLine.Parameters;
                         + " the wallet before it is sent, and its coins are used for nothing else.")
 public final class Send implements Callable<Integer> {
     private static final String EVERYTHING = "all";
+
+    /** The code of JSON-RPC for a method that a node does not have, or does not serve. */
+    private static final int METHOD_NOT_FOUND = -32_601;
 
     private final Machine machine;
     @Mixin private final WalletOptions wallet = new WalletOptions();
@@ -166,11 +170,24 @@ public final class Send implements Callable<Integer> {
                                 .toList();
         Payment payment =
                 units.isPresent()
-                        ? CoinSelection.pay(free, units.get())
+                        ? CoinSelection.pay(free, units.get(), rules(client))
                         : CoinSelection.payAll(free);
         long before = free.stream().mapToLong(Coin::value).sum();
         long away = wallet.keys().containsKey(to) ? 0 : payment.amount();
         return new Quote(to, payment, before - away - payment.fee());
+    }
+
+    /** The fee of the first rules is enough on any chain, so they stand in where a node does not tell. */
+    private static RuleSet rules(RpcClient client) throws RpcException, InterruptedException {
+        try {
+            return RuleSet.of(client.call("getrules").path("inForce").asInt())
+                    .orElse(RuleSet.FIRST);
+        } catch (RpcException e) {
+            if (e.code() != METHOD_NOT_FOUND) {
+                throw e;
+            }
+            return RuleSet.FIRST;
+        }
     }
 
     private PendingSpend sign(Wallet content, Payment payment, Address to) {
@@ -179,7 +196,7 @@ public final class Send implements Callable<Integer> {
                 content.chainId(),
                 payment,
                 to,
-                keys.keySet().iterator().next(),
+                payment.coins().getFirst().owner(),
                 owner -> Objects.requireNonNull(keys.get(owner), "a coin of ours").signer(),
                 machine.clock().instant());
     }

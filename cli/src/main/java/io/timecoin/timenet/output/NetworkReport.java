@@ -4,6 +4,7 @@ import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
+import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,10 +31,23 @@ public record NetworkReport(
         }
         Optional.ofNullable(status.chain()).ifPresent(chain -> lines.addAll(others(chain)));
         Optional.ofNullable(status.chain())
+                .map(ChainStatus::rules)
+                .ifPresent(rules -> lines.addAll(List.of("", rules(rules))));
+        Optional.ofNullable(status.chain())
                 .map(ChainStatus::join)
                 .ifPresent(
                         line -> lines.addAll(List.of("", "others join by: timenet join " + line)));
         return List.copyOf(lines);
+    }
+
+    private static String rules(RulesStatus rules) {
+        String inForce = "rules " + rules.inForce() + " are in force";
+        if (rules.next() == null) {
+            return inForce;
+        }
+        String awaited =
+                rules.waitingFor().isEmpty() ? "a block" : String.join(", ", rules.waitingFor());
+        return "%s; rules %d wait for %s".formatted(inForce, rules.next(), awaited);
     }
 
     /** The masternodes that others have on this chain. */

@@ -108,6 +108,24 @@ methods:
           value: {hash: 062446a00f5dc1aa0c842ce4e1beb400ee89ead29c247c14a44921dd7b5e1dea, settings: {network: test,
             type: testnet, block_interval_seconds: 2, genesis_time: 1764547200, members: [], allocations: []}}
 
+  - name: getrules
+    x-command: get-rules
+    summary: Which rules the chain follows, the newest that this node knows, and the masternodes that have not agreed to them.
+    params: []
+    result:
+      name: rules
+      schema:
+        type: object
+        required: [inForce, known, waitingFor]
+        properties:
+          inForce: {type: integer}
+          known: {type: integer}
+          waitingFor: {type: array, items: {$ref: '#/components/schemas/Hash'}}
+    examples:
+      - name: all have agreed
+        params: []
+        result: {name: rules, value: {inForce: 2, known: 2, waitingFor: []}}
+
   - name: getjoinline
     x-command: get-join-line
     summary: The line by which others join the network, empty while no address of a node is known.

@@ -31,8 +31,9 @@ public record ChainStatus(
                 int outdated,
         @JsonPropertyDescription(
                         "The masternodes of the chain, whoever runs them; above 60 only those that are away, wait to stop or run an older version, 100 at most.")
-                List<ChainMemberStatus> masternodes) {
-
+                List<ChainMemberStatus> masternodes,
+        @JsonPropertyDescription("Which rules the chain follows, and for whom the next ones wait.")
+                @Nullable RulesStatus rules) {
     public ChainStatus {
         masternodes = masternodes == null ? List.of() : List.copyOf(masternodes);
     }
@@ -60,12 +61,16 @@ public record ChainStatus(
                 join,
                 0,
                 0,
-                List.of());
+                List.of(),
+                null);
     }
 
-    /** The same with these masternodes. */
+    /** The same with these masternodes, and the rules that they follow. */
     public ChainStatus withMasternodes(
-            int live, int outdated, List<ChainMemberStatus> masternodes) {
+            int live,
+            int outdated,
+            List<ChainMemberStatus> masternodes,
+            @Nullable RulesStatus rules) {
         return new ChainStatus(
                 height,
                 headHash,
@@ -78,7 +83,8 @@ public record ChainStatus(
                 join,
                 live,
                 outdated,
-                masternodes);
+                masternodes,
+                rules);
     }
 
     /** Without a line. */

@@ -8,17 +8,15 @@ import java.util.stream.IntStream;
 
 /** Builds blocks. What is built depends on the chain, the members and the transactions only. */
 public final class BlockBuilder {
-    /** The version of every header after genesis (protocol.md, Blocks). */
-    public static final int HEADER_VERSION = 1;
 
     /** The version of coinbase transactions (protocol.md, Blocks). */
     static final int COINBASE_VERSION = 1;
 
     private BlockBuilder() {}
 
-    /** The block after the tip that carries nothing but the payment of the members of its height. */
+    /** The block after the tip, by the first rules, that carries nothing but the payment of the members of its height. */
     public static Block next(Genesis genesis, ChainState state, MemberSet members) {
-        return next(genesis, state, members, List.of(), 0);
+        return next(genesis, state, members, new BlockTerms(RuleSet.FIRST), List.of(), 0);
     }
 
     /**
@@ -31,6 +29,7 @@ public final class BlockBuilder {
             Genesis genesis,
             ChainState state,
             MemberSet members,
+            BlockTerms terms,
             List<Transaction> spends,
             long fees) {
         long height = state.height() + 1;
@@ -38,11 +37,13 @@ public final class BlockBuilder {
         long reward = Math.addExact(Rewards.perBlock(members.size()), fees);
         List<MasternodeReward> rewards = rewards(reward, members);
         List<Transaction> transactions = new ArrayList<>();
-        transactions.add(coinbase(rewards, timestamp));
+        transactions.add(
+                new Transaction(
+                        COINBASE_VERSION, List.of(), terms.coinbaseOutputs(rewards), 0, timestamp));
         transactions.addAll(spends);
         BlockHeader header =
                 new BlockHeader(
-                        HEADER_VERSION,
+                        terms.rules().number(),
                         height,
                         state.hash(),
                         Merkle.rootOf(transactions),
@@ -62,10 +63,5 @@ public final class BlockBuilder {
         return IntStream.range(0, members.size())
                 .mapToObj(i -> new MasternodeReward(members.get(i).rewardAddress(), shares.get(i)))
                 .toList();
-    }
-
-    private static Transaction coinbase(List<MasternodeReward> rewards, long timestamp) {
-        List<TxOutput> outputs = rewards.stream().map(MasternodeReward::output).toList();
-        return new Transaction(COINBASE_VERSION, List.of(), outputs, 0, timestamp);
     }
 }

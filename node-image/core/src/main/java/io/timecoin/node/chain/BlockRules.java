@@ -4,6 +4,7 @@ import io.timecoin.node.chain.BlockVerdict.Invalid;
 import io.timecoin.node.chain.BlockVerdict.Valid;
 import io.timecoin.node.chain.BlockVerdict.Violation;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MemberSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * The rules that make a block valid: a function of the chain before it and nothing else. That its spends are certified
  * is asked of {@link io.timecoin.node.finality.Finality}: a certificate may come later than the block.
  *
- * @param rules of single transactions
+ * @param rules of single transactions, as they are in force after the tip
  */
 public record BlockRules(Genesis genesis, TransactionRules rules) {
     /** Bytes of a block's binary form (consensus.md, Finality); reference chains allow half of it. */
@@ -34,25 +35,54 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
             Block block,
             UtxoSource unspent,
             Predicate<Hash> known) {
+        Optional<BlockTerms> stated =
+                BlockTerms.of(block).filter(terms -> mayFollow(terms.rules()));
+        if (stated.isEmpty()) {
+            return new Invalid(
+                    Violation.WRONG_VERSION,
+                    "the version of the header must be %d or the next that this node knows, not %d"
+                            .formatted(rules.inForce().number(), block.header().version()));
+        }
+        BlockTerms terms = stated.get();
         Optional<Invalid> fault =
-                header(state, block.header()).or(() -> size(block)).or(() -> coinbase(block));
+                header(state, block.header())
+                        .or(() -> size(block))
+                        .or(() -> coinbase(block))
+                        .or(() -> terms.absent().flatMap(key -> absence(key, members)));
         if (fault.isPresent()) {
             return fault.get();
         }
-        return switch (spends(block, unspent, known)) {
+        return switch (spends(rules.under(terms.rules()), block, unspent, known)) {
             case SpendsVerdict.Refused(Invalid invalid) -> invalid;
             case SpendsVerdict.Kept(List<UtxoChange> changes, long fees) ->
-                    content(state, members, block, changes, fees);
+                    content(state, members, terms, block, changes, fees);
         };
     }
 
+    private boolean mayFollow(RuleSet stated) {
+        return stated == rules.inForce() || rules.inForce().next().equals(Optional.of(stated));
+    }
+
+    /** Whether it is absent indeed is for the masternodes to judge, by their votes. */
+    private Optional<Invalid> absence(PublicKey key, MemberSet members) {
+        return members.contains(key) && members.mayShrink(genesis.admission())
+                ? Optional.empty()
+                : invalid(Violation.WRONG_ABSENCE, key + " cannot leave the set");
+    }
+
     private BlockVerdict content(
-            ChainState state, MemberSet members, Block block, List<UtxoChange> spends, long fees) {
+            ChainState state,
+            MemberSet members,
+            BlockTerms terms,
+            Block block,
+            List<UtxoChange> spends,
+            long fees) {
         Block expected =
                 BlockBuilder.next(
                         genesis,
                         state,
                         members,
+                        terms,
                         block.transactions().subList(1, block.transactions().size()),
                         fees);
         Optional<Invalid> fault = faultOfContent(expected, block);
@@ -72,7 +102,8 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     }
 
     /** Checks the spends one after the other: each may spend what those before it have paid. */
-    private SpendsVerdict spends(Block block, UtxoSource unspent, Predicate<Hash> known) {
+    private static SpendsVerdict spends(
+            TransactionRules rules, Block block, UtxoSource unspent, Predicate<Hash> known) {
         UtxoOverlay after = new UtxoOverlay(unspent);
         after.findAhead(
                 block.transactions().stream()
@@ -109,6 +140,11 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
      * the merkle root.
      */
     public static Optional<String> faultOfBody(Block block) {
+        if (RuleSet.of(block.header()).isEmpty()) {
+            return Optional.of(
+                    "its rules, number %d, are those of a later release"
+                            .formatted(block.header().version()));
+        }
         // The root of a list whose end is repeated may be that of the list.
         long different = block.transactions().stream().map(Transaction::txid).distinct().count();
         if (different < block.transactions().size()) {
@@ -122,8 +158,10 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                         .limit(1)
                         .flatMap(first -> first.outputs().stream())
                         .toList();
-        return paid.equals(
-                        block.masternodeRewards().stream().map(MasternodeReward::output).toList())
+        return BlockTerms.of(block)
+                        .filter(terms ->
+                                terms.coinbaseOutputs(block.masternodeRewards()).equals(paid))
+                        .isPresent()
                 ? Optional.empty()
                 : Optional.of("its list of rewards is not what its coinbase pays");
     }
@@ -131,11 +169,6 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     private Optional<Invalid> header(ChainState state, BlockHeader header) {
         long height = state.height() + 1;
         return firstDifference(
-                new Part(
-                        Violation.WRONG_VERSION,
-                        "version of the header",
-                        BlockBuilder.HEADER_VERSION,
-                        header.version()),
                 new Part(Violation.WRONG_HEIGHT, "height", height, header.height()),
                 new Part(
                         Violation.WRONG_PREVIOUS_HASH,

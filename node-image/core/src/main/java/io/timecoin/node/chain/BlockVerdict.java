@@ -31,6 +31,8 @@ public sealed interface BlockVerdict {
         WRONG_TIMESTAMP,
         TOO_LARGE,
         NO_COINBASE,
+        /** The coinbase names somebody as absent who cannot leave the set. */
+        WRONG_ABSENCE,
         /** A spend breaks a rule of {@link TransactionVerdict}. */
         INVALID_TRANSACTION,
         WRONG_MERKLE_ROOT,

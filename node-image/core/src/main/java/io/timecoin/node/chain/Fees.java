@@ -1,6 +1,10 @@
 package io.timecoin.node.chain;
 
+import io.timecoin.node.crypto.Bytes;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -10,7 +14,7 @@ public final class Fees {
     /** The smallest fee: 0.001 TIME. The reference takes a hundredth of it, against its own documents. */
     public static final long MINIMUM = 100_000;
 
-    /** The fee is at least the outputs' sum divided by this: 0.1 %. */
+    /** The fee is at least what is charged divided by this: 0.1 %. */
     public static final long RATE_DIVISOR = 1_000;
 
     /** The smallest output, except for 0. */
@@ -18,13 +22,25 @@ public final class Fees {
 
     private Fees() {}
 
-    /** The least fee of a transaction whose outputs sum up to so much. */
-    public static long least(long outputs) {
-        return Math.max(MINIMUM, leastByRate(outputs));
+    /** The least fee of a transaction of which so much is charged: see {@link RuleSet#chargesGains}. */
+    public static long least(long charged) {
+        return Math.max(MINIMUM, leastByRate(charged));
     }
 
-    static long leastByRate(long outputs) {
-        return outputs / RATE_DIVISOR;
+    static long leastByRate(long charged) {
+        return charged / RATE_DIVISOR;
+    }
+
+    /** What addresses receive beyond what they put in. Neither inputs nor outputs may sum up to more than 63 bits. */
+    static long gains(Transaction transaction, List<Utxo> spent) {
+        Map<Bytes, Long> balances = new LinkedHashMap<>();
+        for (TxOutput output : transaction.outputs()) {
+            balances.merge(OutputOwner.account(output.scriptPubkey()), output.value(), Long::sum);
+        }
+        for (Utxo input : spent) {
+            balances.merge(OutputOwner.account(input.scriptPubkey()), -input.value(), Long::sum);
+        }
+        return balances.values().stream().mapToLong(balance -> Math.max(0, balance)).sum();
     }
 
     static boolean isDust(long value) {

@@ -20,9 +20,14 @@ import java.util.Set;
  *
  * @param chainId hash of the genesis block, which signatures bind
  * @param admission who may become a masternode
+ * @param inForce says what a fee is a share of
  */
 public record TransactionRules(
-        NetworkType network, Hash chainId, AdmissionRule admission, SignatureVerifier verifier) {
+        NetworkType network,
+        Hash chainId,
+        AdmissionRule admission,
+        SignatureVerifier verifier,
+        RuleSet inForce) {
     /** The version of spends (protocol.md, Types). */
     public static final int VERSION = 1;
 
@@ -32,6 +37,20 @@ public record TransactionRules(
     /** The rules of a network whose masternodes never change. */
     public TransactionRules(NetworkType network, Hash chainId, SignatureVerifier verifier) {
         this(network, chainId, AdmissionRule.CLOSED, verifier);
+    }
+
+    /** The rules that every chain begins with. */
+    public TransactionRules(
+            NetworkType network,
+            Hash chainId,
+            AdmissionRule admission,
+            SignatureVerifier verifier) {
+        this(network, chainId, admission, verifier, RuleSet.FIRST);
+    }
+
+    /** The same where these rules are in force. No later set refuses what an earlier one takes. */
+    public TransactionRules under(RuleSet rules) {
+        return new TransactionRules(network, chainId, admission, verifier, rules);
     }
 
     /** Checks every rule. */
@@ -166,7 +185,7 @@ public record TransactionRules(
         return new MembershipRules(network, admission);
     }
 
-    private static Optional<Invalid> faultOfAmounts(Transaction transaction, List<Utxo> spent) {
+    private Optional<Invalid> faultOfAmounts(Transaction transaction, List<Utxo> spent) {
         OptionalLong in = Fees.sum(spent.stream().map(Utxo::value).toList());
         OptionalLong out = Fees.sum(transaction.outputs().stream().map(TxOutput::value).toList());
         if (in.isEmpty() || out.isEmpty()) {
@@ -182,20 +201,27 @@ public record TransactionRules(
                     "an output pays %d units, and the least is %d"
                             .formatted(dust.get().value(), Fees.DUST));
         }
-        return faultOfFee(in.getAsLong() - out.getAsLong(), out.getAsLong());
+        return faultOfFee(
+                in.getAsLong() - out.getAsLong(),
+                inForce.chargesGains() ? Fees.gains(transaction, spent) : out.getAsLong());
     }
 
-    private static Optional<Invalid> faultOfFee(long fee, long outputs) {
+    private Optional<Invalid> faultOfFee(long fee, long charged) {
         if (fee < Fees.MINIMUM) {
             return invalid(
                     Violation.FEE_BELOW_MINIMUM,
                     "the fee is %d units, and the least is %d".formatted(fee, Fees.MINIMUM));
         }
-        return fee < Fees.leastByRate(outputs)
+        return fee < Fees.leastByRate(charged)
                 ? invalid(
                         Violation.FEE_BELOW_RATE,
-                        "the fee is %d units, and 0.1 %% of the outputs is %d"
-                                .formatted(fee, Fees.leastByRate(outputs)))
+                        "the fee is %d units, and 0.1 %% of %s is %d"
+                                .formatted(
+                                        fee,
+                                        inForce.chargesGains()
+                                                ? "what addresses gain"
+                                                : "the outputs",
+                                        Fees.leastByRate(charged)))
                 : Optional.empty();
     }
 

@@ -57,6 +57,7 @@ final class KnownBlocks {
     private static Optional<Hash> utxo(Validity validity) {
         return switch (validity) {
             case Validity.Valid(Hash utxo) -> Optional.of(utxo);
+            case Validity.Opposed(Hash utxo) -> Optional.of(utxo);
             case Validity.Invalid _ -> Optional.empty();
         };
     }

@@ -248,7 +248,7 @@ final class Rounds {
         }
         blocks.check(block).ifPresent(out::add);
         Optional<Validity> validity = blocks.validity(block);
-        validity.ifPresent(known -> vote(VoteStep.PREVOTE, choice(block, known)));
+        validity.ifPresent(known -> vote(VoteStep.PREVOTE, choice(proposal.get(), known)));
         return validity.isPresent();
     }
 
@@ -264,9 +264,11 @@ final class Rounds {
                 .orElse(true);
     }
 
-    private static VoteTarget choice(Hash block, Validity validity) {
+    private static VoteTarget choice(Proposal proposal, Validity validity) {
+        VoteTarget block = VoteTarget.prevote(proposal.block().hash());
         return switch (validity) {
-            case Validity.Valid _ -> VoteTarget.prevote(block);
+            case Validity.Valid _ -> block;
+            case Validity.Opposed _ -> proposal.validRound().isPresent() ? block : VoteTarget.NIL;
             case Validity.Invalid _ -> VoteTarget.NIL;
         };
     }

@@ -11,6 +11,13 @@ public sealed interface Validity {
      */
     record Valid(Hash utxo) implements Validity {}
 
+    /**
+     * It may, but this node is against what its leader has chosen: it votes for the block only after a quorum has.
+     *
+     * @param utxo digest of the UTXO accumulator after the block
+     */
+    record Opposed(Hash utxo) implements Validity {}
+
     /** It may not. */
     record Invalid(String reason) implements Validity {}
 }

@@ -2,6 +2,7 @@ package io.timecoin.node.core;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusEvent;
+import io.timecoin.node.consensus.Validity;
 import io.timecoin.node.crypto.Hash;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,12 +28,14 @@ final class BlockChecks {
 
     private final LocalChain chain;
     private final FinalityDriver finality;
+    private final RulesDriver rules;
     private final SortedMap<Hash, Waiting> waiting = new TreeMap<>();
     private final SortedSet<Hash> committed = new TreeSet<>();
 
-    BlockChecks(LocalChain chain, FinalityDriver finality) {
+    BlockChecks(LocalChain chain, FinalityDriver finality, RulesDriver rules) {
         this.chain = chain;
         this.finality = finality;
+        this.rules = rules;
     }
 
     void add(Block block) {
@@ -55,12 +58,17 @@ final class BlockChecks {
             Hash hash = waits.block().hash();
             if (committed.contains(hash) || isComplete(waits.lacking())) {
                 waiting.remove(hash);
-                verdicts.add(
-                        new ConsensusEvent.BlockChecked(
-                                hash, chain.verdict(waits.block(), finality.state()::isChecked)));
+                verdicts.add(new ConsensusEvent.BlockChecked(hash, verdict(waits.block())));
             }
         }
         return verdicts;
+    }
+
+    private Validity verdict(Block block) {
+        Validity validity = chain.verdict(block, finality.state()::isChecked);
+        return validity instanceof Validity.Valid(Hash utxo) && !rules.supports(block)
+                ? new Validity.Opposed(utxo)
+                : validity;
     }
 
     /** Asks for what is still lacking. */

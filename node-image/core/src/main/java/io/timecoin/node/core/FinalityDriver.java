@@ -4,6 +4,7 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.crypto.Hash;
@@ -113,6 +114,11 @@ final class FinalityDriver implements FinalityChain {
     @Override
     public Optional<MemberSet> setOf(long number) {
         return chain.membership().setOf(number);
+    }
+
+    @Override
+    public RuleSet rules() {
+        return chain.rules();
     }
 
     @Override

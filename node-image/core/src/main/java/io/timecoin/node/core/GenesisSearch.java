@@ -48,6 +48,7 @@ public final class GenesisSearch {
             case NodeEvent.TimerFired _,
                     NodeEvent.Started _,
                     NodeEvent.Submitted _,
+                    NodeEvent.RolloutKnown _,
                     NodeEvent.ToldToStop _ -> {}
         }
         return step.end();

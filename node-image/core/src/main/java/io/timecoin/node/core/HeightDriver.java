@@ -36,6 +36,7 @@ final class HeightDriver {
     private final NodeSettings settings;
     private final LocalChain chain;
     private final FinalityDriver finality;
+    private final RulesDriver rules;
     private final BlockChecks checks;
     private final ConsensusPeers peers;
     private final MemberActivity activity;
@@ -58,6 +59,7 @@ final class HeightDriver {
             NodeSettings settings,
             LocalChain chain,
             FinalityDriver finality,
+            RulesDriver rules,
             StoredChain found,
             ConsensusPeers peers,
             MemberActivity activity,
@@ -66,7 +68,8 @@ final class HeightDriver {
         this.settings = settings;
         this.chain = chain;
         this.finality = finality;
-        this.checks = new BlockChecks(chain, finality);
+        this.rules = rules;
+        this.checks = new BlockChecks(chain, finality, rules);
         this.restored = found.record();
         this.rebuiltFor = found.rebuiltFor();
         this.peers = peers;
@@ -257,7 +260,8 @@ final class HeightDriver {
             case ConsensusEffect.BuildBlock(int round) ->
                     feed(
                             new ConsensusEvent.BlockBuilt(
-                                    chain.buildNext(finality.includable(round))));
+                                    chain.buildNext(
+                                            rules.terms(round), finality.includable(round))));
             case ConsensusEffect.CheckBlock(Block block) -> {
                 checks.add(block);
                 recheck();
@@ -316,6 +320,17 @@ final class HeightDriver {
         step.add(new NodeReport.OutputsDiffer(block.height(), reason));
         step.add(new Write.Rebuild(block.height()));
         step.add(new NodeEffect.Restart());
+    }
+
+    /** The chain has rules of this number: a node that does not know them signs nothing more. */
+    void requireRules(int number) {
+        if (halted.isEmpty()) {
+            rules.obstacle(number)
+                    .ifPresent(reason -> {
+                        deciding = Optional.empty();
+                        halt(reason);
+                    });
+        }
     }
 
     private void grow(CommitCertificate certificate) {

@@ -3,12 +3,14 @@ package io.timecoin.node.core;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
 import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.BlockVerdict.Invalid;
 import io.timecoin.node.chain.BlockVerdict.Valid;
 import io.timecoin.node.chain.BlockVerdict.Violation;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.UtxoOverlay;
 import io.timecoin.node.chain.UtxoSource;
@@ -38,7 +40,7 @@ final class LocalChain implements BlockSource {
     private final Genesis genesis;
     private final Optional<Checkpoint> trusted;
     private final Hash chainId;
-    private final BlockRules rules;
+    private final TransactionRules transactionRules;
     private final Step<NodeEffect> step;
     private final BlockSource stored;
 
@@ -68,11 +70,8 @@ final class LocalChain implements BlockSource {
         this.genesis = settings.genesis();
         this.trusted = settings.sync().trusted();
         this.chainId = genesis.hash();
-        this.rules =
-                new BlockRules(
-                        genesis,
-                        new TransactionRules(
-                                genesis.type(), chainId, genesis.admission(), signatures));
+        this.transactionRules =
+                new TransactionRules(genesis.type(), chainId, genesis.admission(), signatures);
         this.step = step;
         this.stored = found.blocks();
         this.unspent = new UtxoOverlay(found.unspent());
@@ -115,7 +114,19 @@ final class LocalChain implements BlockSource {
     }
 
     TransactionRules transactionRules() {
-        return rules.rules();
+        return transactionRules;
+    }
+
+    /** The number of the rules of the head, which a later release may have committed. */
+    int rulesNumber() {
+        return head.height() == 0
+                ? RuleSet.FIRST.number()
+                : recent.getFirst().block().header().version();
+    }
+
+    /** The rules of the head, or the last before them that this release knows. */
+    RuleSet rules() {
+        return RuleSet.of(rulesNumber()).orElse(RuleSet.NEWEST);
     }
 
     /** The outputs that are unspent after the head. */
@@ -162,8 +173,9 @@ final class LocalChain implements BlockSource {
         return new HeightContext(chainId, height, previous, members);
     }
 
-    Block buildNext(BlockContent content) {
-        return BlockBuilder.next(genesis, head, members(), content.transactions(), content.fees());
+    Block buildNext(BlockTerms terms, BlockContent content) {
+        return BlockBuilder.next(
+                genesis, head, members(), terms, content.transactions(), content.fees());
     }
 
     /**
@@ -264,7 +276,9 @@ final class LocalChain implements BlockSource {
         return checked.filter(last -> last.parent().equals(parent) && last.block().equals(block))
                 .map(Checked::verdict)
                 .orElseGet(() -> {
-                    BlockVerdict verdict = rules.check(head, members(), block, unspent, known);
+                    BlockVerdict verdict =
+                            new BlockRules(genesis, transactionRules.under(rules()))
+                                    .check(head, members(), block, unspent, known);
                     checked = Optional.of(new Checked(parent, block, verdict));
                     return verdict;
                 });

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which members this node has seen to sign, and when. It is a view for people and operators and decides nothing
- * (consensus.md, Membership).
+ * Which members this node has seen to sign, and when. It is this node's own view: whether a block is valid never
+ * depends on it (consensus.md, Membership).
  */
 final class MemberActivity {
     /** A member silent for longer does not count as active (api.md, Status). */
@@ -70,10 +70,19 @@ final class MemberActivity {
                 .forEach(signed -> signedHeight(signed.voter(), certificate.height()));
     }
 
+    /** 0 for none. */
+    long lastSignedHeight(PublicKey member) {
+        return seen.getOrDefault(member, NEVER).lastSignedHeight();
+    }
+
+    /** When its last vote came. */
+    Optional<Instant> lastSeen(PublicKey member) {
+        return seen.getOrDefault(member, NEVER).lastSeen();
+    }
+
     /** Whether it was seen to sign within three minutes, or two block intervals where those are longer. */
     boolean isActive(Member member, Instant now) {
-        return seen.getOrDefault(member.publicKey(), NEVER)
-                .lastSeen()
+        return lastSeen(member.publicKey())
                 .filter(last -> !last.isBefore(now.minus(activeFor)))
                 .isPresent();
     }

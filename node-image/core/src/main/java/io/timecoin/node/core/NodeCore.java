@@ -31,6 +31,7 @@ import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.GenesisMessage;
 import io.timecoin.node.wire.MasternodeMessage;
 import io.timecoin.node.wire.MasternodeMessage.SlotCount;
+import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.PassOn;
 import io.timecoin.node.wire.StopMessage;
@@ -62,6 +63,8 @@ public final class NodeCore {
     private final PassingOn passing;
     private final ConsensusPeers consensusPeers;
     private final FinalityDriver finality;
+    private final MemberNotices notices;
+    private final RulesDriver rules;
     private final HeightDriver driver;
     private final ConsensusRouter consensus;
     private final QueryResponder responder;
@@ -100,9 +103,21 @@ public final class NodeCore {
                         activity,
                         this::mayApprove,
                         step);
+        notices =
+                new MemberNotices(
+                        settings.local().signer(), signatures, chain, peers, passing, step);
+        rules = new RulesDriver(settings, chain, peers, activity, notices, step);
         driver =
                 new HeightDriver(
-                        settings, chain, finality, found, consensusPeers, activity, budget, step);
+                        settings,
+                        chain,
+                        finality,
+                        rules,
+                        found,
+                        consensusPeers,
+                        activity,
+                        budget,
+                        step);
         consensus = new ConsensusRouter(signatures, chain, driver, passing, step);
         peerHeights = new PeerHeights(peers, chain, step);
         responder = new QueryResponder(chain, finality);
@@ -128,6 +143,7 @@ public final class NodeCore {
                     performer.perform(peers.step(peerEvent, now));
             case NodeEvent.Submitted(long ticket, Transaction transaction) ->
                     finality.submitted(ticket, transaction);
+            case NodeEvent.RolloutKnown(boolean isFinal) -> rules.rolloutKnown(isFinal);
             case NodeEvent.ToldToStop(Duration grace) -> stopping.told(grace);
             case NodeEvent.TimerFired(NodeTimer timer) -> timerFired(timer);
         }
@@ -137,7 +153,7 @@ public final class NodeCore {
 
     /** What the node says of itself at the given time. */
     public NodeStatus status(Instant now) {
-        return statusView.status(now, isSynced(), sync.status(now));
+        return statusView.status(now, isSynced(), sync.status(now), rules.status(now));
     }
 
     /** What is pending and final, and the state of outputs; by the owner of this machine only. */
@@ -167,6 +183,7 @@ public final class NodeCore {
 
     private void start() {
         step.add(new NodeReport.Restored(chain.height(), chain.head().hash()));
+        driver.requireRules(chain.rulesNumber());
         finality.start();
         sync.start();
         stopping.start();
@@ -188,14 +205,15 @@ public final class NodeCore {
 
     private void heartbeatDue() {
         heartbeats.due(new SlotCount(chain.height(), driver.missedSlots().count()));
+        rules.heartbeatDue();
         peerHeights.ask();
     }
 
     /** Called after every event: looks at where the node stands and does the next thing that can be done. */
     private void goOn() {
-        chain.takeCommitted().forEach(finality::committed);
+        chain.takeCommitted().forEach(this::committed);
         driver.recheck();
-        chain.takeCommitted().forEach(finality::committed);
+        chain.takeCommitted().forEach(this::committed);
         noticeMembers();
         stopping.recheck();
         passing.recheck();
@@ -209,6 +227,11 @@ public final class NodeCore {
             driver.begin();
             consensus.begun(next);
         }
+    }
+
+    private void committed(Block block) {
+        finality.committed(block);
+        rules.committed(block);
     }
 
     /** Blocks may have changed the masternodes: who is one now may send longer lines and counts at the start. */
@@ -242,6 +265,7 @@ public final class NodeCore {
 
     private void ready(ConnectionId connection, PeerInfo peer) {
         allowLines(connection, peer);
+        notices.peerReady(connection, peer);
         if (consensusPeers.speaksConsensus(connection)) {
             peer.nodeId().ifPresent(node -> sync.peerReady(connection, node, isMember(peer)));
         }
@@ -290,10 +314,21 @@ public final class NodeCore {
             case FinalityMessage finalityMessage -> finality.received(from, finalityMessage);
             case TransactionMessage question -> answer(from, responder.answer(question));
             case UtxoMessage question -> answer(from, responder.answer(question));
+            case MemberNotice notice -> receivedNotice(from, notice);
             case PassOn lacking -> passing.received(from, lacking);
             case StopMessage stop -> stopping.received(from, stop);
             case GenesisMessage.GetGenesis() -> step.add(new Act.Send(from, genesisText));
             case GenesisMessage.GenesisText _, ConnectionMessage _ -> {}
+        }
+    }
+
+    private void receivedNotice(ConnectionId from, MemberNotice notice) {
+        if (notices.received(from, notice)) {
+            performer.perform(
+                    peers.step(
+                            new PeerEvent.Announced(
+                                    from, NodeId.of(notice.author()), notice.address()),
+                            step.now()));
         }
     }
 

@@ -26,6 +26,13 @@ public sealed interface NodeEvent {
      */
     record ToldToStop(Duration grace) implements NodeEvent {}
 
+    /**
+     * A platform rolls versions out to this node.
+     *
+     * @param isFinal whether the one that runs will not be taken back
+     */
+    record RolloutKnown(boolean isFinal) implements NodeEvent {}
+
     /** A timer that the node armed has fired. */
     record TimerFired(NodeTimer timer) implements NodeEvent {}
 }

@@ -2,6 +2,7 @@ package io.timecoin.node.core;
 
 import io.timecoin.node.consensus.ConsensusTimeout;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.peers.PeerReport;
@@ -25,6 +26,12 @@ public sealed interface NodeReport extends Act {
     record BlockCommitted(
             long height, Hash hash, int round, int signatures, Duration afterSlot, boolean missed)
             implements NodeReport {}
+
+    /** The chain follows the rules of this number from this block on. */
+    record RulesBegun(long height, int number) implements NodeReport {}
+
+    /** A block has taken a masternode out of the set that had signed nothing for long. */
+    record AbsentRemoved(long height, NodeId masternode) implements NodeReport {}
 
     /** The leader of a round let its time pass, or its block found no quorum. */
     record RoundStarted(long height, int round, String leader) implements NodeReport {}

@@ -4,6 +4,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.peers.LocalNode;
 import io.timecoin.node.peers.PeerSettings;
+import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.sync.SyncSettings;
 
 /**
@@ -18,4 +19,5 @@ public record NodeSettings(
         String commit,
         PeerSettings peers,
         Timeouts timeouts,
-        SyncSettings sync) {}
+        SyncSettings sync,
+        RuleSettings rules) {}

@@ -44,6 +44,7 @@ public record NodeStatus(
         long connectionsLost,
         List<Peer> peers,
         List<WaitingToStop> waitingToStop,
+        Rules rules,
         Entrance entrance) {
     /** The tier of a node that is no masternode. */
     public static final String NO_TIER = "None";
@@ -189,6 +190,18 @@ public record NodeStatus(
     public record Entrance(long height, String hash, List<String> addresses) {
         public Entrance {
             addresses = List.copyOf(addresses);
+        }
+    }
+
+    /**
+     * The rules of the chain, by number.
+     *
+     * @param known the newest that this release has
+     * @param waitingFor node ids of the masternodes that have not agreed to the next ones
+     */
+    public record Rules(int inForce, int known, List<String> waitingFor) {
+        public Rules {
+            waitingFor = List.copyOf(waitingFor);
         }
     }
 

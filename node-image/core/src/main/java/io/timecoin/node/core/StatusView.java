@@ -53,7 +53,7 @@ final class StatusView {
         this.stopping = stopping;
     }
 
-    NodeStatus status(Instant now, boolean synced, NodeStatus.Sync sync) {
+    NodeStatus status(Instant now, boolean synced, NodeStatus.Sync sync, NodeStatus.Rules rules) {
         LocalNode local = settings.local();
         Instant startedAt = Instant.ofEpochMilli(local.startMillis());
         PeersSnapshot snapshot = peers.snapshot();
@@ -78,6 +78,7 @@ final class StatusView {
                 snapshot.counters().connectionsLost(),
                 snapshot.peers().stream().map(peer -> peerStatus(peer, now)).toList(),
                 stopping.waiting().stream().map(this::waiting).toList(),
+                rules,
                 entrance());
     }
 

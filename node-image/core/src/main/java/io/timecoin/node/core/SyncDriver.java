@@ -200,10 +200,14 @@ final class SyncDriver {
     }
 
     /**
-     * What a quorum has certified and is whole is refused for the outputs of this node, not for the peer that sent it.
+     * What a quorum has certified and is whole is refused for the outputs or the release of this node, not for the peer that sent it.
      */
     private void noticeOwnFault(CertifiedBlock block, String refusal) {
-        if (chain.shouldFollow(block.block()) && faultOfCertificate(block).isEmpty()) {
+        if (faultOfCertificate(block).isPresent()) {
+            return;
+        }
+        driver.requireRules(block.block().header().version());
+        if (chain.shouldFollow(block.block())) {
             driver.refused(block.block(), refusal);
         }
     }

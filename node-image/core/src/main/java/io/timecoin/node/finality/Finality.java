@@ -239,7 +239,7 @@ public final class Finality {
     }
 
     private void checkInputs(PendingTransaction pending, Waiting waiting) {
-        switch (rules.checkInputs(pending.transaction(), outputs::available)) {
+        switch (rules.under(chain.rules()).checkInputs(pending.transaction(), outputs::available)) {
             case TransactionVerdict.Valid(_, long fee) -> {
                 pending.become(waiting.valid(fee));
                 orphans.remove(pending.txid());

@@ -1,5 +1,6 @@
 package io.timecoin.node.finality;
 
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.masternode.MemberSet;
 import java.util.Optional;
@@ -8,6 +9,9 @@ import java.util.Optional;
 public interface FinalityChain {
     /** The outputs that are unspent after the head. */
     UtxoSource unspent();
+
+    /** The rules of the head. */
+    RuleSet rules();
 
     /** Who approves now. */
     MemberSet members();

@@ -59,6 +59,11 @@ public record MemberSet(List<Member> members) {
         return Optional.empty();
     }
 
+    /** Whether a masternode can leave this set, in a network that admits so. */
+    public boolean mayShrink(AdmissionRule admission) {
+        return admission != AdmissionRule.CLOSED && size() > Membership.LEAST;
+    }
+
     public boolean contains(PublicKey key) {
         return find(key).isPresent();
     }

@@ -1,6 +1,7 @@
 package io.timecoin.node.masternode;
 
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -22,6 +23,7 @@ final class MembershipQueue {
     }
 
     MembershipQueue with(Block block) {
+        BlockTerms.of(block).flatMap(BlockTerms::absent).ifPresent(this::leave);
         block.transactions().stream().skip(1).forEach(this::add);
         return this;
     }

@@ -12,6 +12,7 @@ import io.timecoin.node.wire.ConnectionMessage.Handshake;
 import io.timecoin.node.wire.NodeHello;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Makes and judges the messages of the handshake; holds no state (protocol.md, Handshake). */
 final class HandshakeRules {
@@ -25,11 +26,17 @@ final class HandshakeRules {
             List.of("mainnet", "testnet", "Testnet", "Mainnet");
 
     private final LocalNode local;
+    private final Supplier<Optional<PeerAddress>> address;
     private final Encryption encryption;
     private final SignatureVerifier verifier;
 
-    HandshakeRules(LocalNode local, Encryption encryption, SignatureVerifier verifier) {
+    HandshakeRules(
+            LocalNode local,
+            Supplier<Optional<PeerAddress>> address,
+            Encryption encryption,
+            SignatureVerifier verifier) {
         this.local = local;
+        this.address = address;
         this.encryption = encryption;
         this.verifier = verifier;
     }
@@ -40,7 +47,7 @@ final class HandshakeRules {
                 Handshake.MAGIC,
                 Handshake.PROTOCOL_VERSION,
                 local.network(),
-                Optional.of(local.hello(nonce)));
+                Optional.of(local.hello(nonce, address.get())));
     }
 
     /** What the acceptor thinks of the dialler's first line. */
@@ -94,7 +101,7 @@ final class HandshakeRules {
 
     /** The acceptor's answer to one of ours. */
     Ack answer(Bytes nonce, NodeHello dialler, Link link) {
-        NodeHello own = local.hello(nonce);
+        NodeHello own = local.hello(nonce, address.get());
         Bytes proof = proofOf(dialler, own, link).ofAcceptor();
         return new Ack(ACKNOWLEDGED, Optional.of(own), Optional.of(local.signer().sign(proof)));
     }
@@ -135,7 +142,7 @@ final class HandshakeRules {
             return new Refused(
                     CloseReason.WRONG_IDENTITY, acceptor.id() + " answered for " + expected.get());
         }
-        Bytes proof = proofOf(local.hello(nonce), acceptor, link).ofAcceptor();
+        Bytes proof = proofOf(local.hello(nonce, address.get()), acceptor, link).ofAcceptor();
         return judgeSignature(ack, acceptor, proof)
                 .<HandshakeResult>map(refused -> refused)
                 .orElseGet(() -> new Accepted(acceptor));
@@ -143,13 +150,13 @@ final class HandshakeRules {
 
     /** The dialler's proof, which ends the handshake. */
     Ack proof(Bytes nonce, NodeHello acceptor, Link link) {
-        Bytes proof = proofOf(local.hello(nonce), acceptor, link).ofDialler();
+        Bytes proof = proofOf(local.hello(nonce, address.get()), acceptor, link).ofDialler();
         return new Ack(ACKNOWLEDGED, Optional.empty(), Optional.of(local.signer().sign(proof)));
     }
 
     /** What the acceptor has against the dialler's proof. */
     Optional<Refused> judgeProof(Ack ack, NodeHello dialler, Bytes nonce, Link link) {
-        Bytes proof = proofOf(dialler, local.hello(nonce), link).ofDialler();
+        Bytes proof = proofOf(dialler, local.hello(nonce, address.get()), link).ofDialler();
         return judgeSignature(ack, dialler, proof);
     }
 

@@ -1,8 +1,10 @@
 package io.timecoin.node.peers;
 
+import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.wire.NodeHello;
 import io.timecoin.node.wire.WireLimits;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Where nodes of the network are reached, as far as this one knows. */
@@ -14,15 +16,33 @@ final class KnownAddresses {
     private static final int ENTRANCES = 3;
 
     private final PeerContext parts;
-    private List<PeerAddress> advertised = List.of();
+    private List<ConfiguredPeer> advertised = List.of();
 
     KnownAddresses(PeerContext parts) {
         this.parts = parts;
     }
 
     /** From now on these stand in for the names that only this cluster knows. */
-    void advertise(List<PeerAddress> addresses) {
-        advertised = addresses;
+    void advertise(List<ConfiguredPeer> nodes) {
+        advertised = nodes;
+    }
+
+    Optional<PeerAddress> own() {
+        return advertised.stream()
+                .filter(node -> node.id().equals(Optional.of(parts.local().id())))
+                .map(ConfiguredPeer::address)
+                .findFirst()
+                .or(parts.local()::listenAddress);
+    }
+
+    /** A masternode has signed where it is. */
+    void onAnnounced(Session from, NodeId member, String text) {
+        PeerNames.parse(text)
+                .filter(address -> Reach.isOfUse(address, from.remote))
+                .ifPresent(address -> {
+                    parts.book().onAnnounced(address, member);
+                    parts.search().learned();
+                });
     }
 
     /** Those that a peer may have use of, the surest first. */
@@ -47,7 +67,7 @@ final class KnownAddresses {
 
     private Stream<PeerAddress> outward(Stream<PeerAddress> known) {
         return Stream.concat(
-                        advertised.stream(),
+                        advertised.stream().map(ConfiguredPeer::address),
                         known.filter(address ->
                                 advertised.isEmpty() || !address.host().endsWith(".svc")))
                 .distinct();

@@ -32,8 +32,8 @@ public record LocalNode(
         return NodeId.of(signer.publicKey());
     }
 
-    /** How this node introduces itself on a connection with that nonce. */
-    NodeHello hello(Bytes nonce) {
+    /** How this node introduces itself on a connection with that nonce, while it is reached there. */
+    NodeHello hello(Bytes nonce, Optional<PeerAddress> address) {
         return new NodeHello(
                 signer.publicKey(),
                 startMillis,
@@ -42,6 +42,6 @@ public record LocalNode(
                 capabilities,
                 nonce,
                 name,
-                listenAddress.map(PeerAddress::toString).orElse(""));
+                address.map(PeerAddress::toString).orElse(""));
     }
 }

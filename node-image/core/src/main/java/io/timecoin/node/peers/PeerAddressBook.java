@@ -50,6 +50,25 @@ final class PeerAddressBook {
         entries.put(address, new Entry(address, Optional.empty(), Optional.empty(), 0));
     }
 
+    /** A masternode has signed that it is there, and so no longer where it was. It is tried as if it had never failed. */
+    void onAnnounced(PeerAddress address, NodeId member) {
+        Optional<NodeId> id = Optional.of(member);
+        Optional<Entry> before = Optional.ofNullable(entries.remove(address));
+        entries.values().removeIf(entry -> entry.id().equals(id));
+        if (entries.size() >= capacity) {
+            makeRoom(entry -> true);
+        }
+        // Nobody can hide another's address by claiming it: a dial tells who is there.
+        boolean disputed = before.filter(entry -> !entry.id().equals(id)).isPresent();
+        entries.put(
+                address,
+                new Entry(
+                        address,
+                        disputed ? Optional.empty() : id,
+                        before.flatMap(Entry::lastContact),
+                        0));
+    }
+
     /** A peer that can be dialled there completed a handshake. */
     void onContact(PeerAddress address, Optional<NodeId> id, Instant now) {
         if (!entries.containsKey(address) && entries.size() >= capacity) {

@@ -63,11 +63,19 @@ public sealed interface PeerEvent {
     }
 
     /** Where this node and others of its owner are reached from outside, replacing an earlier list. They are told, not dialled. */
-    record Advertised(List<PeerAddress> addresses) implements PeerEvent {
+    record Advertised(List<ConfiguredPeer> nodes) implements PeerEvent {
         public Advertised {
-            addresses = List.copyOf(addresses);
+            nodes = List.copyOf(nodes);
         }
     }
+
+    /**
+     * A masternode has signed where it is reached now.
+     *
+     * @param from who has brought the news
+     * @param address {@code host:port}; anything else is ignored
+     */
+    record Announced(ConnectionId from, NodeId member, String address) implements PeerEvent {}
 
     /** The masternodes that connection slots are kept for. */
     record MembersChanged(SortedSet<NodeId> members) implements PeerEvent {

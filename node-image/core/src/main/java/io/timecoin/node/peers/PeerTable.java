@@ -42,12 +42,13 @@ public final class PeerTable {
         this.parts = PeerContext.create(settings, local);
         this.sessions = parts.sessions();
         this.readyPeers = new ReadyPeers(parts);
+        this.addresses = new KnownAddresses(parts);
         this.connections =
                 new Handshakes(
                         parts,
-                        new HandshakeRules(local, settings.encryption(), verifier),
+                        new HandshakeRules(local, addresses::own, settings.encryption(), verifier),
                         readyPeers);
-        this.addresses = new KnownAddresses(parts);
+
         this.messages = new PeerMessages(parts, readyPeers, addresses);
         parts.admission().setMembers(members);
         parts.search().setMembers(members);
@@ -73,7 +74,10 @@ public final class PeerTable {
                 parts.dialling().configure(peers);
                 parts.search().begin();
             }
-            case PeerEvent.Advertised(List<PeerAddress> advertised) -> {
+            case PeerEvent.Announced(ConnectionId from, NodeId member, String address) ->
+                    sessions.find(from)
+                            .ifPresent(session -> addresses.onAnnounced(session, member, address));
+            case PeerEvent.Advertised(List<ConfiguredPeer> advertised) -> {
                 addresses.advertise(advertised);
                 messages.tellAddresses();
             }
@@ -118,6 +122,11 @@ public final class PeerTable {
     /** Peers that have met another process with this node's key lately. */
     public Set<NodeId> twinWitnesses(Instant now) {
         return parts.twins().witnesses(now);
+    }
+
+    /** Where this node is reached from furthest away, if it knows. */
+    public Optional<PeerAddress> ownAddress() {
+        return addresses.own();
     }
 
     /** Where nodes that are new to the network can begin; none where nobody knows an address. */

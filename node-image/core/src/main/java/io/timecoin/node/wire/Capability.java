@@ -26,5 +26,8 @@ public final class Capability {
     /** Passes on what masternodes sign to peers that lack them: {@link PassOn}. */
     public static final String RELAY = "relay/1";
 
+    /** Takes what masternodes say of their address and their rules: {@link MemberNotice}. */
+    public static final String NOTICES = "notices/1";
+
     private Capability() {}
 }

@@ -19,7 +19,7 @@ import io.timecoin.node.wire.MasternodeMessage.MasternodesResponse;
 import io.timecoin.node.wire.MasternodeMessage.SlotCount;
 import java.util.List;
 
-/** {@link MasternodeMessage} and {@link PassOn} in JSON. */
+/** {@link MasternodeMessage}, {@link MemberNotice} and {@link PassOn} in JSON. */
 final class MasternodeJson {
     private static final JsonType<String> ADDRESS = text(WireLimits.ADDRESS);
 
@@ -47,6 +47,7 @@ final class MasternodeJson {
     static final List<Variant<? extends Message>> KINDS =
             List.of(
                     JsonVariants.unit(new GetMasternodes()),
+                    JsonVariants.fields(MemberNotice.class, notice()),
                     JsonVariants.value(
                             PassOn.class,
                             list(JsonTypes.MEMBER_KEY_HEX, WireLimits.MASTERNODES),
@@ -114,6 +115,24 @@ final class MasternodeJson {
                             row.get(address),
                             row.get(key),
                             row.get(timestamp),
+                            row.get(signature));
+        });
+    }
+
+    private static JsonType<MemberNotice> notice() {
+        return JsonStruct.named(f -> {
+            var author = f.required("author", JsonTypes.MEMBER_KEY_HEX, MemberNotice::author);
+            var number = f.required("number", U64, MemberNotice::number);
+            var address = f.required("address", ADDRESS, MemberNotice::address);
+            var rules = f.required("rules", JsonNumbers.U32, MemberNotice::rules);
+            var signature =
+                    f.required("signature", JsonTypes.SIGNATURE_HEX, MemberNotice::signature);
+            return row ->
+                    new MemberNotice(
+                            row.get(author),
+                            row.get(number),
+                            row.get(address),
+                            row.get(rules),
                             row.get(signature));
         });
     }

@@ -8,7 +8,7 @@ package io.timecoin.node.wire;
  * {@code int}, both to be understood as unsigned; times are signed seconds since 1970. What we add to
  * a message of protocol v1 is an {@code Optional} at its end and written only when present; kinds of
  * our own stand in {@link ExtensionMessage}, {@link FinalityMessage}, {@link GenesisMessage}, {@link
- * PassOn} and {@link StopMessage}.
+ * MemberNotice}, {@link PassOn} and {@link StopMessage}.
  */
 public sealed interface Message
         permits BlockMessage,
@@ -18,6 +18,7 @@ public sealed interface Message
                 FinalityMessage,
                 GenesisMessage,
                 MasternodeMessage,
+                MemberNotice,
                 PassOn,
                 StopMessage,
                 TransactionMessage,

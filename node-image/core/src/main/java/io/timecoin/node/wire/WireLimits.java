@@ -82,7 +82,8 @@ public final class WireLimits {
     static int lineBytes(Message message) {
         return switch (message) {
             case ConnectionMessage _ -> SHORT_LINE_BYTES;
-            case MasternodeMessage _, StopMessage _, PassOn _ -> MASTERNODES_LINE_BYTES;
+            case MasternodeMessage _, StopMessage _, PassOn _, MemberNotice _ ->
+                    MASTERNODES_LINE_BYTES;
             case BlockMessage _,
                     ConsensusMessage _,
                     ExtensionMessage _,

@@ -65,7 +65,14 @@ class BlockRulesTest {
         Utxo coin = coin(alice, 10_000_000);
         Transaction first = spend(alice, coin.outpoint(), 9_000_000);
         Transaction second = spend(alice, new OutPoint(first.txid(), 0), 8_000_000);
-        Block block = BlockBuilder.next(GENESIS, STATE, MEMBERS, List.of(first, second), 2_000_000);
+        Block block =
+                BlockBuilder.next(
+                        GENESIS,
+                        STATE,
+                        MEMBERS,
+                        new BlockTerms(RuleSet.FIRST),
+                        List.of(first, second),
+                        2_000_000);
 
         Valid valid = (Valid) check(STATE, block, only(coin));
 
@@ -87,7 +94,9 @@ class BlockRulesTest {
                 List.of(
                         spend(alice, coin.outpoint(), 9_000_000),
                         spend(alice, coin.outpoint(), 8_000_000));
-        Block block = BlockBuilder.next(GENESIS, STATE, MEMBERS, spends, 3_000_000);
+        Block block =
+                BlockBuilder.next(
+                        GENESIS, STATE, MEMBERS, new BlockTerms(RuleSet.FIRST), spends, 3_000_000);
 
         assertThat(((Invalid) check(STATE, block, only(coin))).code())
                 .isEqualTo(Violation.INVALID_TRANSACTION);
@@ -95,7 +104,9 @@ class BlockRulesTest {
 
     @Test
     void feesThatNobodyPaidAreNotPaidOut() {
-        Block block = BlockBuilder.next(GENESIS, STATE, MEMBERS, List.of(), 1);
+        Block block =
+                BlockBuilder.next(
+                        GENESIS, STATE, MEMBERS, new BlockTerms(RuleSet.FIRST), List.of(), 1);
 
         assertRefused(block, Violation.WRONG_BLOCK_REWARD);
     }

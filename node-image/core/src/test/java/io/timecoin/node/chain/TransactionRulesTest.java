@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class TransactionRulesTest {
@@ -163,6 +164,30 @@ class TransactionRulesTest {
                 signed(alice, spend(List.of(coin(1, alice, TIME), coin(2, alice, TIME)), 1, 2));
 
         assertThat(Bincode.size(transaction)).isEqualTo(Bincode.encode(transaction).length());
+    }
+
+    /** Alice pays 10 TIME to Bob, who adds a coin of his own and gets it back. */
+    @ParameterizedTest
+    @CsvSource({"FIRST, 1000000, false", "SECOND, 1000000, true", "SECOND, 999999, false"})
+    void byTheSecondRulesTheFeeIsAShareOfWhatAddressesGain(
+            RuleSet inForce, long fee, boolean isValid) {
+        Transaction bare =
+                new Transaction(
+                        1,
+                        inputs(List.of(coin(1, alice, 500 * TIME), coin(2, bob, 70 * TIME))),
+                        List.of(
+                                new TxOutput(80 * TIME, script(bob)),
+                                new TxOutput(490 * TIME - fee, script(alice))),
+                        0,
+                        0);
+
+        TransactionVerdict verdict =
+                rules.under(inForce)
+                        .check(
+                                SpendProof.sign(CHAIN, bare, List.of(alice, bob)),
+                                outpoint -> Optional.ofNullable(unspent.get(outpoint)));
+
+        assertThat(verdict instanceof Valid).as("%s", verdict).isEqualTo(isValid);
     }
 
     private TransactionVerdict check(Transaction transaction) {

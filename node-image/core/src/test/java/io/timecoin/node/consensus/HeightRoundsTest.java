@@ -179,4 +179,16 @@ class HeightRoundsTest extends OneHeight {
 
         assertThat(node.certificate()).isEmpty();
     }
+
+    @Test
+    void anOpposedBlockGetsNoPrevoteButAPrecommitOnceAQuorumHasPrevotedIt() {
+        HeightConsensus node = opened(fourth);
+
+        assertThat(votes(propose(node, 0, block, new Validity.Opposed(TestNetwork.utxo(block)))))
+                .containsExactly(TestNetwork.prevote(context, 0, Optional.empty(), fourth));
+        prevote(node, 0, Optional.of(block), leader);
+        prevote(node, 0, Optional.of(block), second);
+        assertThat(votes(prevote(node, 0, Optional.of(block), third)))
+                .containsExactly(TestNetwork.precommit(context, 0, Optional.of(block), fourth));
+    }
 }

@@ -4,6 +4,7 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
@@ -163,6 +164,11 @@ final class OneApprover {
             return number <= set()
                     ? Optional.of(members(sizes.get((int) number)))
                     : Optional.empty();
+        }
+
+        @Override
+        public RuleSet rules() {
+            return RuleSet.FIRST;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.timecoin.node.finality;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoSource;
@@ -329,6 +330,11 @@ final class SimulatedApprover implements FinalityChain {
     @Override
     public Optional<MemberSet> setOf(long number) {
         return world.membershipAt(height).setOf(number);
+    }
+
+    @Override
+    public RuleSet rules() {
+        return RuleSet.FIRST;
     }
 
     @Override

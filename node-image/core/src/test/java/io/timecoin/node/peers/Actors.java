@@ -87,7 +87,7 @@ final class Actors {
     }
 
     HandshakeRules voiceOf(LocalNode node) {
-        return new HandshakeRules(node, Encryption.OFF, keys);
+        return new HandshakeRules(node, node::listenAddress, Encryption.OFF, keys);
     }
 
     /** The peer dials the table and completes its part of the handshake. */

@@ -84,8 +84,15 @@ class PeerExchangeTest {
                         Optional.empty(), PeerAddress.parse("gold-0.net.svc:24100"), ""));
         ConnectionId id = actors.dialIn(table, actors.highest, "10.1.2.3:5000");
 
-        table.step(new PeerEvent.Advertised(List.of(PeerAddress.parse("203.0.113.5:24100"))));
-        table.step(new PeerEvent.Advertised(List.of(PeerAddress.parse("[2001:db8::7]:24100"))));
+        for (String address : List.of("203.0.113.5:24100", "[2001:db8::7]:24100")) {
+            table.step(
+                    new PeerEvent.Advertised(
+                            List.of(
+                                    new ConfiguredPeer(
+                                            Optional.of(actors.lowest.id()),
+                                            PeerAddress.parse(address),
+                                            ""))));
+        }
 
         assertThat(table.sent(id, PeersResponse.class).getLast().peers())
                 .startsWith("[2001:db8::7]:24100")

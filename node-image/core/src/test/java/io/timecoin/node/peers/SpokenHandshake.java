@@ -11,7 +11,7 @@ public final class SpokenHandshake {
     private final HandshakeRules rules;
 
     public SpokenHandshake(LocalNode speaker, SignatureVerifier verifier) {
-        this.rules = new HandshakeRules(speaker, Encryption.OFF, verifier);
+        this.rules = new HandshakeRules(speaker, speaker::listenAddress, Encryption.OFF, verifier);
     }
 
     /** The first line. */

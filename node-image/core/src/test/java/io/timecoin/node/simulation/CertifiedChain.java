@@ -2,11 +2,13 @@ package io.timecoin.node.simulation;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.consensus.CertifiedBlock;
 import io.timecoin.node.consensus.CommitCertificate;
 import io.timecoin.node.consensus.CommitSignature;
@@ -33,6 +35,29 @@ final class CertifiedChain {
             nodes.forEach(node -> node.disk().append(certified, valid));
             state = after;
         }
+    }
+
+    /** Gives nodes that have not run yet a first block with rules of this number, as a later release would make it. */
+    static void writeWithRules(VirtualNetwork network, List<VirtualNode> nodes, int number) {
+        ChainState state = ChainState.genesis(network.genesis());
+        Block usual = next(network.genesis(), state);
+        BlockHeader header = usual.header();
+        Block block =
+                new Block(
+                        new BlockHeader(
+                                number,
+                                1,
+                                header.previousHash(),
+                                header.merkleRoot(),
+                                header.timestamp(),
+                                header.blockReward()),
+                        usual.transactions(),
+                        usual.masternodeRewards());
+        List<UtxoChange> changes = valid(network, state, usual).changes();
+        ChainState after = state.after(block, changes);
+        CertifiedBlock certified = new CertifiedBlock(block, certify(network, nodes, block, after));
+        nodes.forEach(
+                node -> node.disk().append(certified, new BlockVerdict.Valid(after, changes)));
     }
 
     private static Block next(Genesis genesis, ChainState state) {

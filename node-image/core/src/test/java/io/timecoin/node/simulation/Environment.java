@@ -1,5 +1,6 @@
 package io.timecoin.node.simulation;
 
+import io.timecoin.node.peers.PeerAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -102,6 +103,20 @@ final class Environment {
                     () -> network.reached(network.due()),
                     third + " is back");
         }
+    }
+
+    /** Two masternodes get other addresses while they run, and lose their connections: each must hear of the other's. */
+    static void addressesChange(Simulation simulation) {
+        VirtualNetwork network = Outages.running(simulation, simulation.random().nextInt(4, 8));
+        for (VirtualNode node : network.nodes().subList(0, 2)) {
+            node.moveTo(new PeerAddress(node + ".example", node.address().port()));
+            network.links().cut(node);
+        }
+        simulation.within(
+                network,
+                Duration.ofMinutes(3),
+                () -> network.links().connection(network.node(0), network.node(1)).isPresent(),
+                "the two are connected again");
     }
 
     static void wrongClock(Simulation simulation) {

@@ -17,6 +17,7 @@ import io.timecoin.node.core.NodeReport;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.wire.BlockMessage.BlockAnnouncement;
 import io.timecoin.node.wire.BlockMessage.BlockRangeResponse;
 import io.timecoin.node.wire.BlockMessage.BlocksResponse;
@@ -29,6 +30,7 @@ import io.timecoin.node.wire.ConsensusMessage.VoteExtension;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlocks;
 import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.node.wire.ExtensionMessage.GetCertifiedBlocks;
+import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.MessageCodec;
 import io.timecoin.node.wire.Parsed;
@@ -76,6 +78,23 @@ class HostilePeersTest {
         if (node == victim && effect instanceof NodeReport report) {
             reports.add(report);
         }
+    }
+
+    @Test
+    void nobodyAgreesToRulesForAnotherMasternodeOrByAnOlderNotice() {
+        Hash chainId = network.genesis().hash();
+        Signer other = network.node(2).signer();
+        Signature forged =
+                MemberNotice.sign(chainId, Long.MAX_VALUE, "", 2, outsider.signer()).signature();
+
+        member.say(new MemberNotice(other.publicKey(), Long.MAX_VALUE, "", 2, forged));
+        member.say(MemberNotice.sign(chainId, 1, "", 2, other));
+        network.run(Duration.ofMillis(100));
+        assertThat(victim.status().rules().waitingFor()).hasSize(4);
+
+        member.say(MemberNotice.sign(chainId, Long.MAX_VALUE, "", 2, other));
+        network.run(Duration.ofMillis(100));
+        assertThat(victim.status().rules().waitingFor()).hasSize(3);
     }
 
     @Test

@@ -185,7 +185,10 @@ final class Invariants implements Observer {
                         Rewards.perBlock(members.size()) + fees(block, changes),
                         members.stream().map(Member::tier).toList());
         List<Long> paid =
-                block.transactions().getFirst().outputs().stream().map(TxOutput::value).toList();
+                block.transactions().getFirst().outputs().stream()
+                        .map(TxOutput::value)
+                        .filter(value -> value > 0)
+                        .toList();
         require(paid.equals(due), "block %d pays %s".formatted(block.height(), paid));
     }
 

@@ -47,4 +47,22 @@ class OutputsRebuiltOnceTest {
         assertThat(remedies.getLast()).isInstanceOf(NodeReport.Halted.class);
         assertThat(damaged.height()).isEqualTo(next - 1);
     }
+
+    @Test
+    void rulesOfALaterReleaseHaltANodeAndLeaveItsOutputsAlone() {
+        List<VirtualNode> ahead = network.nodes().subList(1, 4);
+        CertifiedChain.writeWithRules(network, ahead, 3);
+        ahead.forEach(node -> node.runVersion("3.0.0"));
+
+        network.startAll();
+        network.run(SOON);
+
+        assertThat(remedies)
+                .hasSize(4)
+                .hasOnlyElementsOfType(NodeReport.Halted.class)
+                .contains(
+                        new NodeReport.Halted(
+                                "the chain follows rules 3, and this release knows them up to 2: upgrade the node; its peers run 3.0.0"));
+        assertThat(network.node(0).height()).isZero();
+    }
 }

@@ -42,6 +42,9 @@ enum Scenario {
     MASTERNODES_COME_AND_GO,
     ALL_TOLD_TO_STOP,
     STOPS_AND_FAULTS,
+    RULES_MOVE_ON,
+    ABSENT_OWNER,
+    ADDRESSES_CHANGE,
     ASYNCHRONOUS;
 
     /** Runs it to its end. */
@@ -84,6 +87,9 @@ enum Scenario {
             case MASTERNODES_COME_AND_GO -> Changes.comeAndGo(simulation);
             case ALL_TOLD_TO_STOP -> Maintenance.allAtOnce(simulation);
             case STOPS_AND_FAULTS -> Maintenance.withFaults(simulation);
+            case RULES_MOVE_ON -> NewRules.moveOn(simulation);
+            case ABSENT_OWNER -> NewRules.absentOwner(simulation);
+            case ADDRESSES_CHANGE -> Environment.addressesChange(simulation);
             case ASYNCHRONOUS -> RandomFaults.asynchronous(simulation);
         }
     }

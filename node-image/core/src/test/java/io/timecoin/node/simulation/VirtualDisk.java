@@ -5,6 +5,7 @@ import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
@@ -92,6 +93,11 @@ final class VirtualDisk {
     /** The lowest height above the first block from which on all blocks are there. */
     long lowest() {
         return lowest;
+    }
+
+    /** Those of the head. */
+    RuleSet rules() {
+        return RuleSet.of(blocks.lastEntry().getValue().block().header()).orElseThrow();
     }
 
     /** Writes one batch. */

@@ -20,6 +20,7 @@ import io.timecoin.node.peers.LocalNode;
 import io.timecoin.node.peers.PeerAddress;
 import io.timecoin.node.peers.PeerEvent;
 import io.timecoin.node.peers.PeerSettings;
+import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.stopping.StopReason;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.wire.Capability;
@@ -44,7 +45,7 @@ final class VirtualNode {
     private final Genesis genesis;
     private final Signer signer;
     private final SignatureVerifier verifier;
-    private final PeerAddress address;
+    private PeerAddress address;
 
     private VirtualDisk disk;
     private Duration diskDelay = Duration.ZERO;
@@ -52,13 +53,15 @@ final class VirtualNode {
     private String version = "1.0.0";
     private Optional<ByzantineMember> byzantine = Optional.empty();
     private SyncSettings syncSettings = SyncSettings.DEFAULT;
+    private RuleSettings ruleSettings = RuleSettings.agreeingAfter(Duration.ofDays(1));
     private List<String> capabilities =
             List.of(
                     Capability.CONSENSUS,
                     Capability.FINALITY,
                     Capability.MEMBERSHIP,
                     Capability.STOPPING,
-                    Capability.RELAY);
+                    Capability.RELAY,
+                    Capability.NOTICES);
     private Optional<ProgramFault> defect = Optional.empty();
     private Consumer<StopReason> whenStopped = _ -> {};
     private boolean apart;
@@ -143,6 +146,20 @@ final class VirtualNode {
     /** Its owner has configured how it fetches blocks; counts from its next start. */
     void configure(SyncSettings settings) {
         syncSettings = settings;
+    }
+
+    /** The same for how patient it is. */
+    void configure(RuleSettings settings) {
+        ruleSettings = settings;
+    }
+
+    /** It is reached there from now on, and no longer where it was; its platform tells it so. */
+    void moveTo(PeerAddress next) {
+        address = next;
+        take(
+                new NodeEvent.Peers(
+                        new PeerEvent.Advertised(
+                                List.of(new ConfiguredPeer(Optional.of(id()), next, "")))));
     }
 
     /** Nobody expects it to go with the others. */
@@ -230,7 +247,14 @@ final class VirtualNode {
                         .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(2))
                         .withDirectionGrace(Duration.ofSeconds(1));
         NodeSettings settings =
-                new NodeSettings(genesis, local, "", peerSettings, Timeouts.STANDARD, syncSettings);
+                new NodeSettings(
+                        genesis,
+                        local,
+                        "",
+                        peerSettings,
+                        Timeouts.STANDARD,
+                        syncSettings,
+                        ruleSettings);
         core = Optional.of(new NodeCore(settings, verifier, disk.load()));
         network.observer().started(this);
         take(new NodeEvent.Started());

@@ -231,6 +231,7 @@ class ExtensionLinesTest {
                 new StopWithdrawn(3),
                 new Goodbye(),
                 new PassOn(List.of(KEY)),
+                new MemberNotice(KEY, 7, "[2001:db8::7]:24100", 2, new Signature(SIGNATURE)),
                 new GetGenesis(),
                 GenesisText.of("{\"network\":\"test\"}"));
     }

@@ -35,6 +35,7 @@ import io.timecoin.node.rpc.RpcSettings;
 import io.timecoin.node.rpc.feed.NoticeFeed;
 import io.timecoin.node.rpc.http.Access;
 import io.timecoin.node.rpc.http.HttpLimits;
+import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.PrunedStore;
 import io.timecoin.node.store.StoreRefused;
@@ -139,6 +140,9 @@ final class Node implements AutoCloseable {
                         gateway.inbox(),
                         clock);
         gateway.inbox().add(new NodeEvent.Peers(new PeerEvent.PeersConfigured(setup.peers())));
+        store.finalVersion()
+                .map(version -> new NodeEvent.RolloutKnown(version.equals(config.version())))
+                .ifPresent(gateway.inbox()::add);
         setup.peersFile()
                 .map(file -> PeersWatch.start(file, gateway.inbox()))
                 .ifPresent(watch -> open.onClose(watch::close));
@@ -267,6 +271,7 @@ final class Node implements AutoCloseable {
                                 Capability.STOPPING,
                                 Capability.GENESIS,
                                 Capability.RELAY,
+                                Capability.NOTICES,
                                 Capability.COMPACT),
                         config.p2pAdvertise().or(() -> reachable(p2pAddress)));
         return new NodeSettings(
@@ -277,7 +282,8 @@ final class Node implements AutoCloseable {
                 setup.timeouts(),
                 SyncSettings.DEFAULT
                         .withTrusted(config.trusted())
-                        .withKeptBlocks(config.keepBlocks().orElse(Long.MAX_VALUE)));
+                        .withKeptBlocks(config.keepBlocks().orElse(Long.MAX_VALUE)),
+                RuleSettings.agreeingAfter(config.newRulesAfter()));
     }
 
     /** The address that peers can dial, where the node listens at one and not at all of the machine's. */

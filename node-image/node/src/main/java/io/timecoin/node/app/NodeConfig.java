@@ -23,6 +23,7 @@ import org.slf4j.event.Level;
  * @param commit of the sources, {@code TIME_COMMIT}
  * @param genesisHash where the node may ask its peers for the text of the genesis
  * @param stopTimeout after so much time a node that was told to stop does, whatever becomes of the chain
+ * @param newRulesAfter a masternode agrees to the rules of its release when it has run so long
  * @param network what the node says that it belongs to, even where the genesis says otherwise
  */
 public record NodeConfig(
@@ -37,6 +38,7 @@ public record NodeConfig(
         Path genesisFile,
         Path keyFile,
         Duration stopTimeout,
+        Duration newRulesAfter,
         ListenAddress p2pListen,
         Optional<PeerAddress> p2pAdvertise,
         Encryption p2pEncryption,
@@ -66,6 +68,7 @@ public record NodeConfig(
                 genesisFile,
                 directory.resolve("key.pem"),
                 stopTimeout,
+                newRulesAfter,
                 anyPort,
                 Optional.empty(),
                 p2pEncryption,

@@ -8,6 +8,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.CertifiedBlock;
 import io.timecoin.node.consensus.CommitCertificate;
 import io.timecoin.node.core.NodeCore;
+import io.timecoin.node.core.NodeEvent;
 import io.timecoin.node.core.NodeStatus;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.SignatureVerifier;
@@ -126,7 +127,9 @@ record NodeQueries(
 
     @Override
     public Finalization finalizeVersion() throws InterruptedException {
-        return ask(this::finalizeOnce);
+        Finalization done = ask(this::finalizeOnce);
+        inbox.add(new NodeEvent.RolloutKnown(true));
+        return done;
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.timecoin.node.app;
 
 import io.timecoin.node.core.NodeEvent;
 import io.timecoin.node.peers.ConfiguredPeer;
-import io.timecoin.node.peers.PeerAddress;
 import io.timecoin.node.peers.PeerEvent;
 import java.time.Duration;
 import java.util.List;
@@ -60,11 +59,11 @@ final class PeersWatch implements AutoCloseable {
     }
 
     private void advertise(List<ConfiguredPeer> nodes) {
-        List<PeerAddress> addresses = nodes.stream().map(ConfiguredPeer::address).toList();
+
         LOG.atInfo()
-                .addKeyValue("addresses", addresses.size())
+                .addKeyValue("addresses", nodes.size())
                 .log("the advertised addresses have changed");
-        inbox.add(new NodeEvent.Peers(new PeerEvent.Advertised(addresses)));
+        inbox.add(new NodeEvent.Peers(new PeerEvent.Advertised(nodes)));
     }
 
     @Override

@@ -38,6 +38,10 @@ public enum Setting {
             "stopTimeout",
             "10m",
             "A masternode that is told to stop waits so long until the chain can spare it."),
+    NEW_RULES_AFTER(
+            "newRulesAfter",
+            "24h",
+            "A masternode agrees to the new rules of its release when it has run so long."),
     P2P_LISTEN(
             "p2p.listen",
             "0.0.0.0:24100",

@@ -57,6 +57,16 @@ public final class NodeLog {
                             .with("hash", restored.hash())
                             .say("chain restored");
             case BlockCommitted block -> write(block);
+            case NodeReport.RulesBegun rules ->
+                    Line.at(Level.INFO, CHAIN)
+                            .with("height", rules.height())
+                            .with("rules", rules.number())
+                            .say("the chain follows new rules");
+            case NodeReport.AbsentRemoved absent ->
+                    Line.at(Level.WARN, CHAIN)
+                            .with("height", absent.height())
+                            .with("masternode", absent.masternode().toHex())
+                            .say("a masternode has signed nothing for long and leaves the set");
             case RoundStarted round ->
                     Line.at(Level.INFO, CONSENSUS)
                             .with("height", round.height())

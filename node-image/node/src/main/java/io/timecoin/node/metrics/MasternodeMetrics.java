@@ -16,12 +16,22 @@ final class MasternodeMetrics {
     private final MultiGauge belowUptime;
 
     private final AtomicLong waitingToStop;
+    private final AtomicLong rulesInForce;
+    private final AtomicLong rulesKnown;
+    private final AtomicLong rulesAwaited;
 
     MasternodeMetrics(Meters meters) {
         waitingToStop =
                 meters.figure(
                         "masternodes.waiting.to.stop",
                         "Masternodes that were told to stop and stay until the chain can spare them");
+        rulesInForce =
+                meters.figure("rules.in.force", "Number of the rules that the chain follows");
+        rulesKnown =
+                meters.figure("rules.known", "Number of the newest rules that this node knows");
+        rulesAwaited =
+                meters.figure(
+                        "rules.waiting.for", "Masternodes that have not agreed to the next rules");
         active = meters.rows("masternodes.active", "Masternodes with a heartbeat of late, by tier");
         uptime =
                 meters.rows(
@@ -40,6 +50,9 @@ final class MasternodeMetrics {
     void show(NodeStatus status) {
         List<TierActivity> tiers = status.consensus().tiers();
         waitingToStop.set(status.waitingToStop().size());
+        rulesInForce.set(status.rules().inForce());
+        rulesKnown.set(status.rules().known());
+        rulesAwaited.set(status.rules().waitingFor().size());
         show(active, tiers, TierActivity::active);
         show(uptime, tiers, TierActivity::uptime);
         show(witnesses, tiers, TierActivity::witnesses);

@@ -44,6 +44,7 @@ final class ChainMethods {
                 new Method("getblock", List.of("block", "verbosity"), chain::block),
                 new Method("getrawblock", List.of("height"), chain::raw),
                 new Method("getmembershipchanges", List.of("above"), chain::changes),
+                new Method("getrules", List.of(), _ -> StatusJson.rules(node.status().rules())),
                 new Method("getgenesis", List.of(), _ -> chain.genesis()),
                 new Method("getblockproof", List.of("height"), chain::proof));
     }

@@ -35,6 +35,8 @@ public record NodeNotices(NoticeFeed feed) {
                     NodeReport.TransactionHeldBack _,
                     NodeReport.OutputsDiffer _,
                     NodeReport.Halted _,
+                    NodeReport.RulesBegun _,
+                    NodeReport.AbsentRemoved _,
                     NodeReport.WaitsToStop _,
                     NodeReport.Stops _ -> {}
         }

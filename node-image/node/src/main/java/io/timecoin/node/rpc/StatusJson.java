@@ -42,6 +42,7 @@ final class StatusJson {
         status.peers().forEach(peer -> peers.add(peer(peer)));
         var waiting = json.putArray("waitingToStop");
         status.waitingToStop().forEach(one -> waiting.add(waitingToStop(one)));
+        json.set("rules", rules(status.rules()));
         json.put("join", joinLine(status).orElse(null));
         return json;
     }
@@ -59,6 +60,12 @@ final class StatusJson {
                                         entrance.hash(),
                                         entrance.addresses())
                                 .toString());
+    }
+
+    static ObjectNode rules(NodeStatus.Rules rules) {
+        ObjectNode json = Json.object().put("inForce", rules.inForce()).put("known", rules.known());
+        rules.waitingFor().forEach(json.putArray("waitingFor")::add);
+        return json;
     }
 
     private static ObjectNode sync(NodeStatus.Sync sync) {

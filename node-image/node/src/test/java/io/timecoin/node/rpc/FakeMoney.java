@@ -4,6 +4,7 @@ import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TxOutput;
@@ -206,6 +207,11 @@ final class FakeMoney implements LedgerIndex, FinalityChain, FinalityStore {
     @Override
     public Optional<MemberSet> setOf(long number) {
         return number == 0 ? Optional.of(members()) : Optional.empty();
+    }
+
+    @Override
+    public RuleSet rules() {
+        return RuleSet.FIRST;
     }
 
     @Override

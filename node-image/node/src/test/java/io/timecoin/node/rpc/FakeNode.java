@@ -116,6 +116,7 @@ final class FakeNode implements NodeQuery {
                                 "free-0",
                                 Instant.parse("2026-11-20T10:00:20Z"),
                                 1)),
+                new NodeStatus.Rules(1, 2, List.of(FREE.nodeId().toHex())),
                 new NodeStatus.Entrance(
                         0, GENESIS.block().hash().toHex(), List.of("seed.example:24100")));
     }

@@ -3,9 +3,11 @@ package io.timecoin.node.store;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockTerms;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
@@ -159,7 +161,14 @@ final class TestChain {
                         List.of(new TxOutput(utxo.value() - FEE, receiver)),
                         0,
                         0);
-        Block block = BlockBuilder.next(genesis, head(), membership.set(), List.of(payment), FEE);
+        Block block =
+                BlockBuilder.next(
+                        genesis,
+                        head(),
+                        membership.set(),
+                        new BlockTerms(RuleSet.FIRST),
+                        List.of(payment),
+                        FEE);
         List<UtxoChange> changes = new ArrayList<>(changes(block));
         changes.add(new UtxoChange.Spent(utxo));
         Write.Commit commit = commit(block, head().after(block, changes), changes);

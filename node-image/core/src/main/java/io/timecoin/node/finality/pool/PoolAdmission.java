@@ -104,7 +104,8 @@ public final class PoolAdmission {
 
     private Optional<SubmissionOutcome> refusalByInputs(
             PendingTransaction candidate, boolean mayWait) {
-        switch (rules.checkInputs(candidate.transaction(), outputs::available)) {
+        switch (rules.under(chain.rules())
+                .checkInputs(candidate.transaction(), outputs::available)) {
             case TransactionVerdict.Valid(_, long fee) -> {
                 candidate.become(PendingState.Waiting.NEW.valid(fee));
                 return Optional.empty();

@@ -36,6 +36,7 @@ public record NodeAnswer(
         long connectionsLost,
         List<Peer> peers,
         List<WaitingToStop> waitingToStop,
+        Rules rules,
         String join) {
 
     private static final JsonMapper JSON =
@@ -53,10 +54,11 @@ public record NodeAnswer(
         handshakes = requireNonNullElse(handshakes, Handshakes.NONE);
         peers = peers == null ? List.of() : List.copyOf(peers);
         waitingToStop = waitingToStop == null ? List.of() : List.copyOf(waitingToStop);
+        rules = requireNonNullElse(rules, Rules.UNTOLD);
         join = requireNonNullElse(join, "");
     }
 
-    /** Of a node that has no line by which others join its chain. */
+    /** Of a node that tells neither its rules nor a line by which others join its chain. */
     public NodeAnswer(
             String version,
             String network,
@@ -89,6 +91,7 @@ public record NodeAnswer(
                 connectionsLost,
                 peers,
                 waitingToStop,
+                Rules.UNTOLD,
                 "");
     }
 
@@ -264,6 +267,22 @@ public record NodeAnswer(
 
         public Duration connectedFor() {
             return seconds(connectedSeconds);
+        }
+    }
+
+    /**
+     * The rules of the chain, by number.
+     *
+     * @param known the newest that the node's release has
+     * @param waitingFor node ids of the masternodes that have not agreed to the next ones
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Rules(int inForce, int known, List<String> waitingFor) {
+        /** Of a node that knows the first rules only. */
+        static final Rules UNTOLD = new Rules(1, 1, List.of());
+
+        public Rules {
+            waitingFor = waitingFor == null ? List.of() : List.copyOf(waitingFor);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.operator.rollout.status;
 
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeAnswer;
@@ -58,7 +59,8 @@ final class ChainMembers {
         if (network.head().isEmpty()) {
             return known == null
                     ? chain
-                    : chain.withMasternodes(known.live(), known.outdated(), known.masternodes());
+                    : chain.withMasternodes(
+                            known.live(), known.outdated(), known.masternodes(), known.rules());
         }
         List<Seen> all =
                 Stream.concat(
@@ -75,6 +77,27 @@ final class ChainMembers {
                 lines.stream()
                         .filter(line -> lines.size() <= LISTED || !isFine(line))
                         .limit(MOST)
+                        .toList(),
+                rules(network, all));
+    }
+
+    /** As the node tells them that is furthest: those of an earlier release know of none to come. */
+    private static RulesStatus rules(Network network, List<Seen> all) {
+        NodeAnswer.Rules rules =
+                network.masternodes().stream()
+                        .flatMap(one -> network.answer(one).stream())
+                        .map(NodeAnswer::rules)
+                        .max(
+                                Comparator.comparingInt(NodeAnswer.Rules::inForce)
+                                        .thenComparingInt(NodeAnswer.Rules::known))
+                        .orElseGet(() -> network.head().orElseThrow().rules());
+        return new RulesStatus(
+                rules.inForce(),
+                rules.known() > rules.inForce() ? rules.inForce() + 1 : null,
+                all.stream()
+                        .filter(one -> rules.waitingFor().contains(one.nodeId()))
+                        .limit(MOST)
+                        .map(one -> "%s (%.8s)".formatted(one.name(), one.nodeId()))
                         .toList());
     }
 

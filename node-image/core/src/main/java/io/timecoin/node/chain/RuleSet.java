@@ -1,0 +1,50 @@
+package io.timecoin.node.chain;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The sets of rules that this release knows (consensus.md, Rules). A block's header names its own by number. */
+public enum RuleSet {
+    /** Those of release 1.0.0. */
+    FIRST(1),
+    /** Masternodes that sign nothing leave the set, and change costs no fee. */
+    SECOND(2);
+
+    public static final RuleSet NEWEST = SECOND;
+
+    private final int number;
+
+    RuleSet(int number) {
+        this.number = number;
+    }
+
+    /** The version in the header of a block. */
+    public int number() {
+        return number;
+    }
+
+    /** Nothing for rules of a later release. */
+    public static Optional<RuleSet> of(int number) {
+        return Arrays.stream(values()).filter(rules -> rules.number == number).findFirst();
+    }
+
+    /** Those of a block; the version of the genesis block means something else. */
+    public static Optional<RuleSet> of(BlockHeader header) {
+        return header.height() == 0 ? Optional.of(FIRST) : of(header.version());
+    }
+
+    /** Those that may follow, if this release knows them. */
+    public Optional<RuleSet> next() {
+        return of(number + 1);
+    }
+
+    /** Whether a block may name a masternode as absent. */
+    public boolean removesAbsent() {
+        return this != FIRST;
+    }
+
+    /** Whether the fee is a share of what addresses gain, and not of all outputs. */
+    public boolean chargesGains() {
+        return this != FIRST;
+    }
+}

@@ -1,0 +1,109 @@
+package io.timecoin.node.core;
+
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.PeerAddress;
+import io.timecoin.node.peers.PeerInfo;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.Capability;
+import io.timecoin.node.wire.MemberNotice;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Tells what this masternode says of itself, and keeps the newest that each of the others has said. */
+final class MemberNotices {
+    /** Notices are repeated with each heartbeat, and hold as long: their author may run an earlier release by now. */
+    private static final Duration HOLDS = Duration.ofMinutes(3);
+
+    private record Heard(MemberNotice notice, Instant at) {}
+
+    private final Signer own;
+    private final SignatureVerifier signatures;
+    private final LocalChain chain;
+    private final PeerTable peers;
+    private final PassingOn passing;
+    private final Step<NodeEffect> step;
+    private final NavigableMap<PublicKey, Heard> heard = new TreeMap<>();
+    private Optional<MemberNotice> said = Optional.empty();
+
+    MemberNotices(
+            Signer own,
+            SignatureVerifier signatures,
+            LocalChain chain,
+            PeerTable peers,
+            PassingOn passing,
+            Step<NodeEffect> step) {
+        this.own = own;
+        this.signatures = signatures;
+        this.chain = chain;
+        this.peers = peers;
+        this.passing = passing;
+        this.step = step;
+    }
+
+    /** Tells all peers where this masternode is, and that it agrees to these rules. */
+    void tell(int rules) {
+        heard.values().removeIf(one -> one.at().plus(HOLDS).isBefore(step.now()));
+        if (!chain.members().contains(own.publicKey())) {
+            return;
+        }
+        String address = peers.ownAddress().map(PeerAddress::toString).orElse("");
+        if (said.filter(last -> last.address().equals(address) && last.rules() == rules)
+                .isEmpty()) {
+            long number =
+                    Math.max(
+                            step.now().toEpochMilli(),
+                            said.map(MemberNotice::number).orElse(0L) + 1);
+            said = Optional.of(MemberNotice.sign(chain.chainId(), number, address, rules, own));
+        }
+        List<ConnectionId> to = peers.ready(peer -> peer.hasCapability(Capability.NOTICES));
+        if (!to.isEmpty()) {
+            step.add(new Act.Send(to, said.orElseThrow()));
+        }
+    }
+
+    void peerReady(ConnectionId connection, PeerInfo peer) {
+        if (peer.hasCapability(Capability.NOTICES)) {
+            said.ifPresent(notice -> step.add(new Act.Send(connection, notice)));
+        } else {
+            peer.publicKey().ifPresent(heard::remove);
+        }
+    }
+
+    /** Takes a notice, and says whether it is news. */
+    boolean received(ConnectionId from, MemberNotice notice) {
+        Optional<MemberNotice> known =
+                Optional.ofNullable(heard.get(notice.author())).map(Heard::notice);
+        boolean isNews = known.filter(last -> last.number() >= notice.number()).isEmpty();
+        if (!chain.members().contains(notice.author())
+                || !(isNews || known.equals(Optional.of(notice)))) {
+            return false;
+        }
+        if (isNews && !notice.holds(chain.chainId(), signatures)) {
+            step.add(
+                    new NodeReport.MessageRefused(
+                            from, "the notice of " + notice.author() + " is not signed by it"));
+            return false;
+        }
+        heard.put(notice.author(), new Heard(notice, step.now()));
+        passing.pass(from, notice.author(), notice.signature(), notice);
+        return isNews;
+    }
+
+    /** The highest number of rules that a masternode has agreed to lately. */
+    int agreed(PublicKey member) {
+        Optional<MemberNotice> notice =
+                member.equals(own.publicKey())
+                        ? said
+                        : Optional.ofNullable(heard.get(member)).map(Heard::notice);
+        return notice.map(MemberNotice::rules).orElse(RuleSet.FIRST.number());
+    }
+}
