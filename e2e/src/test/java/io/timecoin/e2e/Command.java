@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** Other programs of this machine. */
@@ -44,6 +47,16 @@ final class Command {
             return said;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Does all of it at the same time, and to its end though a part fails. */
+    static void atOnce(List<Runnable> parts) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            parts.stream()
+                    .map(part -> CompletableFuture.runAsync(part, threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
         }
     }
 }

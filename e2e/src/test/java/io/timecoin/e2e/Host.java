@@ -114,6 +114,13 @@ final class Host implements AutoCloseable {
         return Command.run(inside(command));
     }
 
+    /** Installs a package, also in place of a newer one. */
+    void install(String packaged) {
+        // Else every installation indexes all manual pages of this machine anew.
+        run("rm", "-f", "/var/lib/man-db/auto-update");
+        run("apt-get", "install", "--yes", "--allow-downgrades", packaged);
+    }
+
     private ProcessBuilder inside(String... command) {
         long systemd = machine.children().findAny().orElseThrow().pid();
         List<String> all =

@@ -16,11 +16,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Four hosts, joined by a switch of their own, whose masternodes were installed from a package. */
 final class HostNetwork implements AutoCloseable {
@@ -41,11 +37,7 @@ final class HostNetwork implements AutoCloseable {
                 - {name: free, tier: Free}
             """;
 
-    /** Sets this network apart from those of other tests on this machine. */
-    private final String prefix = "time-" + ProcessHandle.current().pid();
-
-    private final String network = prefix + "-switch";
-    private final List<String> networks = new ArrayList<>();
+    private final Lan lan = new Lan();
     private final List<Host> hosts = new ArrayList<>();
 
     /**
@@ -62,47 +54,16 @@ final class HostNetwork implements AutoCloseable {
             masternodes.add(new KeyedMasternode(wanted, key.publicKey()));
             Files.writeString(given.resolve(wanted.name() + ".pem"), key.pem());
         }
-        addNetwork(network);
-        ip("-n", network, "link", "add", "lan", "type", "bridge");
-        ip("-n", network, "link", "set", "lan", "up");
+
         for (KeyedMasternode masternode : masternodes) {
-            join(hosts.size());
-            hosts.add(new Host(masternode.name(), prefix + "-" + hosts.size(), given));
+
+            hosts.add(new Host(masternode.name(), lan.plug().namespace(), given));
         }
-        everywhere(host -> {
-            // Else every installation indexes all manual pages of this machine anew.
-            host.run("rm", "-f", "/var/lib/man-db/auto-update");
-            host.run("apt-get", "install", "--yes", packaged);
-        });
+        everywhere(host -> host.install(packaged));
         Files.writeString(
                 given.resolve("genesis.json"),
                 GenesisFile.render(document, masternodes, Clock.systemUTC().instant()));
         everywhere(this::begin);
-    }
-
-    /** Gives the next host a network with one wire to the switch. */
-    private void join(int number) {
-        String own = prefix + "-" + number;
-        addNetwork(own);
-        String wire = "host" + number;
-        ip("-n", own, "link", "add", "lan", "type", "veth", "peer", "name", wire, "netns", network);
-        ip("-n", own, "address", "add", address(number) + "/24", "dev", "lan");
-        ip("-n", own, "link", "set", "lan", "up");
-        ip("-n", own, "link", "set", "lo", "up");
-        ip("-n", network, "link", "set", wire, "master", "lan", "up");
-    }
-
-    private static String address(int number) {
-        return "10.93.0." + (number + 1);
-    }
-
-    private void addNetwork(String name) {
-        ip("netns", "add", name);
-        networks.add(name);
-    }
-
-    private static void ip(String... arguments) {
-        Command.run(Stream.concat(Stream.of("ip"), Stream.of(arguments)).toList());
     }
 
     /** Does as the manual says. */
@@ -119,7 +80,7 @@ final class HostNetwork implements AutoCloseable {
                                 "--name",
                                 host.name()));
         for (int number = 0; number < hosts.size(); number++) {
-            String address = address(number) + ":24100";
+            String address = lan.ports().get(number).address() + ":24100";
             init.addAll(List.of(hosts.get(number) == host ? "--advertise" : "--peer", address));
         }
         host.run(init.toArray(String[]::new));
@@ -128,12 +89,7 @@ final class HostNetwork implements AutoCloseable {
 
     /** Does something on all hosts at once. */
     private void everywhere(Consumer<Host> work) {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            hosts.stream()
-                    .map(host -> CompletableFuture.runAsync(() -> work.accept(host), threads))
-                    .toList()
-                    .forEach(CompletableFuture::join);
-        }
+        Command.atOnce(hosts.stream().<Runnable>map(host -> () -> work.accept(host)).toList());
     }
 
     List<Host> hosts() {
@@ -182,6 +138,6 @@ final class HostNetwork implements AutoCloseable {
     @Override
     public void close() {
         everywhere(Host::close);
-        networks.forEach(name -> ip("netns", "delete", name));
+        lan.close();
     }
 }

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code timenet release} makes, used where neither a JDK nor the checkout is to be found. */
 class ReleaseIT {
+    private static final String RELEASED = Host.GIVEN + "time-node.deb";
+    private static final String NEXT = Host.GIVEN + "next.deb";
+
     @TempDir static Path folder;
 
     private static Path dist = Path.of("dist");
@@ -90,22 +93,16 @@ class ReleaseIT {
 
     /** The life of a package: a chain of four hosts is upgraded under way, and one of them goes back and leaves. */
     @Test
-    void hostsAreUpgradedOneAfterTheOtherWithoutAMissedSlot() throws IOException {
-        assumeThat(Host.missing())
-                .as("what hosts of a test need, and this machine lacks")
-                .isEmpty();
-        Path packages = Files.createDirectories(folder.resolve("packages"));
-        String released = Host.GIVEN + "time-node.deb";
-        Files.copy(Path.of(only(".deb")), packages.resolve("time-node.deb"));
-        String next = Host.GIVEN + later(packages, "1.0.1");
+    void hostsAreUpgradedOneAfterTheOtherWithoutAMissedSlot(@TempDir Path own) throws IOException {
+        Path packages = packages(own);
 
         try (HostNetwork network = new HostNetwork()) {
-            network.start(packages, released);
+            network.start(packages, RELEASED);
             network.awaitSchedule();
             long missed = network.missedSlots();
             for (Host host : network.hosts()) {
                 JsonNode before = host.status();
-                host.run("apt-get", "install", "--yes", next);
+                host.install(NEXT);
                 network.awaitBack(host, before);
                 assertThat(host.starts()).as("starts of the node of %s", host.name()).isEqualTo(2);
             }
@@ -114,7 +111,7 @@ class ReleaseIT {
 
             Host left = network.hosts().getLast();
             JsonNode before = left.status();
-            left.run("apt-get", "install", "--yes", "--allow-downgrades", released);
+            left.install(RELEASED);
             network.awaitBack(left, before);
             left.run("apt-get", "purge", "--yes", "time-node");
 
@@ -123,9 +120,30 @@ class ReleaseIT {
         }
     }
 
-    /** Writes the package in a folder beside it as a later version, and gives the name of its file. */
-    private static String later(Path packages, String version) {
-        String name = "time-node-" + version + ".deb";
+    /** Once, or as often as the system property owners.rounds says. */
+    @Test
+    void threeOwnersUpgradeAtOneMomentWithoutAMissedSlot(@TempDir Path own) throws IOException {
+        try (ThreeOwners owners = new ThreeOwners(own, packages(own))) {
+            owners.start(RELEASED);
+            long missed = owners.chain().missedSlots();
+
+            for (int round = 1; round <= Integer.getInteger("owners.rounds", 1); round++) {
+                owners.upgrade("time-node:1.0." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
+
+                assertThat(owners.chain().missedSlots())
+                        .as("missed slots after round %d", round)
+                        .isEqualTo(missed);
+            }
+        }
+    }
+
+    /** A folder for hosts, with the package and the same as a later version. */
+    private static Path packages(Path parent) throws IOException {
+        assumeThat(Host.missing())
+                .as("what hosts of a test need, and this machine lacks")
+                .isEmpty();
+        Path packages = Files.createDirectories(parent.resolve("packages"));
+        Files.copy(Path.of(only(".deb")), packages.resolve("time-node.deb"));
         Command.run(
                 "sh",
                 "-ec",
@@ -135,9 +153,9 @@ class ReleaseIT {
                 sed -i "s/^Version: .*/Version: $2/" control; tar -czf control.tar.gz ./*; ar r "../$1" control.tar.gz
                 """,
                 packages.toString(),
-                name,
-                version);
-        return name;
+                "next.deb",
+                "1.0.1");
+        return packages;
     }
 
     @Test

@@ -45,8 +45,19 @@ public final class Timenet {
     /** Keeps the block of ports from other tests: no node uses the first one. */
     private final ServerSocket ports = freePorts();
 
+    /** What stands before each command. */
+    private final List<String> prefix;
+
     public Timenet(Path folder) {
         this.folder = folder;
+        this.prefix = List.of();
+    }
+
+    /** That of a person on another machine, with the images that all tests share. */
+    Timenet(Path folder, Lan.Port port) {
+        this.folder = folder;
+        this.prefix = List.of("nsenter", "--net=/run/netns/" + port.namespace());
+        useImages(SharedImages.ofNodes());
     }
 
     /** What a command said and how it ended. */
@@ -161,7 +172,8 @@ public final class Timenet {
     }
 
     private Process start(Class<?> program, String[] arguments) {
-        List<String> command = new ArrayList<>(command(program));
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(command(program));
         command.addAll(List.of(arguments));
         return start(new ProcessBuilder(command));
     }

@@ -39,7 +39,7 @@ class OwnersIT {
     }
 
     @Test
-    void theSecondJoinsByTheAddressesOfServicesAndBothUpgradeAtOnce() {
+    void theSecondJoinsByTheAddressesOfServicesAndBothAreUpgradedAndDrainedAtOnce() {
         first.apply(first.yaml("Delete") + SERVICES);
         first.awaitComplete();
         second.apply(
@@ -64,6 +64,8 @@ class OwnersIT {
                                 && status.chain() != null
                                 && status.chain().members() == 5);
 
+        second.evict("free-0");
+        first.evict("gold-0");
         first.upgradeTo(Images.NEXT_NODE);
         second.upgradeTo(Images.NEXT_NODE);
 

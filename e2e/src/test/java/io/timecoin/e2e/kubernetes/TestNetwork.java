@@ -129,6 +129,18 @@ final class TestNetwork {
         patch("{\"spec\":{\"image\":\"" + image + "\"}}");
     }
 
+    /** As a drain does: asks again while the disruption budget refuses. */
+    void evict(String masternode) {
+        Eventually.await(
+                "the eviction of " + masternode,
+                () ->
+                        cluster.client()
+                                .pods()
+                                .inNamespace(namespace)
+                                .withName(pod(masternode))
+                                .evict());
+    }
+
     Optional<TimeNetwork> find() {
         return Optional.ofNullable(
                 cluster.client()

@@ -1,0 +1,153 @@
+package io.timecoin.e2e;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** One chain on three machines: a network of four, two masternodes that joined it by its line, and a host. */
+final class ThreeOwners implements AutoCloseable {
+    private static final int MASTERNODES = 7;
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Pattern ADDRESS = Pattern.compile("TIME0\\w+");
+
+    /** Nothing but the masternodes themselves keeps the quorum then. */
+    private static final String ALL_AT_ONCE =
+            "  rollout: {strategy: AllAtOnce, gates: {interval: 1s, handshakes: {stableFor: 4s}}}\n";
+
+    private static final String FOUNDED =
+            """
+            apiVersion: time-coin.io/v1alpha1
+            kind: TimeNetwork
+            metadata: {name: testnet}
+            spec:
+              image: time-node:1.0.0
+              chain: {network: Testnet, blockInterval: 5s, admission: Free}
+              masternodes: [{name: free, tier: Free, replicas: 4}]
+            """;
+
+    private final Lan lan = new Lan();
+    private final Path folder;
+    private final Timenet founder;
+    private final Timenet joiner;
+    private final Host host;
+
+    /** @param given a folder that the host may read */
+    ThreeOwners(Path folder, Path given) {
+        this.folder = folder;
+        founder = new Timenet(folder.resolve("founder"), lan.plug());
+        joiner = new Timenet(folder.resolve("joiner"), lan.plug());
+        host = new Host("single", lan.plug().namespace(), given);
+    }
+
+    /** Does as docs/join.md says, until all seven sign. */
+    void start(String packaged) throws IOException {
+        Path file = Files.writeString(folder.resolve("founded.yaml"), FOUNDED + ALL_AT_ONCE);
+        Command.atOnce(
+                List.of(
+                        () -> host.install(packaged),
+                        () ->
+                                founder.run(
+                                                "up",
+                                                file.toString(),
+                                                "--advertise",
+                                                lan.ports().getFirst().address())
+                                        .succeeded()));
+        Eventually.await(
+                "the newest rules on a new chain",
+                () -> requireNonNull(chain().rules()).next() == null);
+        String line = requireNonNull(chain().join());
+        Path joined = folder.resolve("joined.yaml");
+        Command.atOnce(List.of(() -> joinWithTwo(line, joined), () -> joinWithHost(line)));
+        Files.writeString(joined, ALL_AT_ONCE, StandardOpenOption.APPEND);
+        joiner.run("up", joined.toString()).succeeded();
+        awaitAll();
+    }
+
+    private void joinWithTwo(String line, Path file) {
+        joiner.run("join", line, "--masternodes=2", "--network=testnet", "--file=" + file)
+                .succeeded();
+        Eventually.await(
+                "an address for the fees",
+                () -> ADDRESS.matcher(joiner.run("status").output()).find());
+        pay(joiner.run("status").output());
+    }
+
+    private void joinWithHost(String line) {
+        host.run(
+                "time-node",
+                "init",
+                "--join",
+                line,
+                "--name",
+                "free-0",
+                "--advertise",
+                lan.ports().getLast().address() + ":24100");
+        host.run("systemctl", "enable", "--now", "time-node");
+        Eventually.await("a host that follows the chain", host::isReady);
+        pay(wallet("wallet create"));
+        Eventually.await("coins on the host", () -> wallet("wallet balance").contains("10.0"));
+        wallet("masternode join --key /etc/time/key.pem --tier Free --name free-0");
+    }
+
+    private String wallet(String command) {
+        return host.run(
+                "sh",
+                "-c",
+                "HOME=/run/owner TIME_WALLET_PASSPHRASE='of a test' time-cli " + command);
+    }
+
+    private void pay(String saidWithAddress) {
+        founder.run(
+                        "faucet",
+                        ADDRESS.matcher(saidWithAddress)
+                                .results()
+                                .findFirst()
+                                .orElseThrow()
+                                .group(),
+                        "10")
+                .succeeded();
+    }
+
+    /** All three upgrade at one moment, under payments; the test fails if one of those is lost. */
+    void upgrade(String image, String packaged) {
+        long starts = host.starts();
+        List<Runnable> upgrades =
+                List.of(
+                        () -> founder.run("upgrade", "--image", image).succeeded(),
+                        () -> joiner.run("upgrade", "--image", image).succeeded(),
+                        () -> host.install(packaged));
+
+        Timenet.Answer load =
+                founder.beside(() -> Command.atOnce(upgrades), "load", "--rate=10", "--seconds=45");
+
+        assertThat(load.succeeded().output()).containsPattern("lost +0");
+        Eventually.await("the restart of the host", () -> host.starts() > starts);
+        awaitAll();
+    }
+
+    private void awaitAll() {
+        Eventually.await(
+                "seven masternodes that make blocks in time",
+                () -> host.isReady() && host.isInTime(INTERVAL) && chain().live() == MASTERNODES);
+    }
+
+    /** As the founder sees it. */
+    ChainStatus chain() {
+        return requireNonNull(requireNonNull(founder.status().getStatus()).chain());
+    }
+
+    @Override
+    public void close() {
+        try (lan) {
+            Command.atOnce(List.of(host::close, joiner::down, founder::down));
+        }
+    }
+}
