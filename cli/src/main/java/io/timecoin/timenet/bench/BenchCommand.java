@@ -18,6 +18,7 @@ public final class BenchCommand {
                 .addSubcommand(new BenchStart(machine))
                 .addSubcommand(new BenchNode(machine))
                 .addSubcommand(new BenchRollout(machine))
-                .addSubcommand(new BenchMoney(machine));
+                .addSubcommand(new BenchMoney(machine))
+                .addSubcommand(new BenchGrowth(machine));
     }
 }

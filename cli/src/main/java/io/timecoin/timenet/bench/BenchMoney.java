@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         description =
                 "Puts the default network of this machine under load: a steady one, one as high as"
                         + " it goes, and a burst; then gives it many coins. Prints medians. About"
-                        + " three minutes a round.")
+                        + " four minutes a round.")
 final class BenchMoney implements Callable<Integer> {
     private static final String IMAGE = "time-node:1.0.0";
 
@@ -32,7 +32,7 @@ final class BenchMoney implements Callable<Integer> {
     @Option(
             names = "--coins",
             description =
-                    "Coins that the network has when its memory is measured, once; 0 leaves that"
+                    "Coins that the network has when its memory is measured, once for each round; 0 leaves that"
                             + " out. Default: ${DEFAULT-VALUE}.")
     private int coins = 1_000_000;
 
@@ -74,7 +74,7 @@ final class BenchMoney implements Callable<Integer> {
                     peer.get().run();
                 }
             }
-            if (coins > 0) {
+            for (int i = 0; coins > 0 && i < Math.max(1, rounds); i++) {
                 machine.terminal().say("making " + coins + " coins");
                 new ManyCoins(apart, IMAGE, samples).run(coins);
             }

@@ -10,8 +10,10 @@ import io.timecoin.timenet.image.ImageStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,6 +42,21 @@ final class BenchNode implements Callable<Integer> {
             names = {"-o", "--output"},
             description = "text or json.")
     private Format format = Format.TEXT;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "PART",
+            description = "Of ${COMPLETION-CANDIDATES}. Default: all.")
+    private Set<Part> parts = EnumSet.allOf(Part.class);
+
+    /** What a round is made of. */
+    enum Part {
+        SIMULATOR,
+        SYNC,
+        IDLE,
+        FLOOD
+    }
 
     BenchNode(Machine machine) {
         this.machine = machine;
@@ -80,17 +97,26 @@ final class BenchNode implements Callable<Integer> {
         Samples samples = new Samples();
         for (int i = 1; i <= rounds; i++) {
             say("round " + i + " of " + rounds);
-            simulate(checkout, i, samples);
-            new SyncRound(apart, image, chain, blocks, samples).run();
-            new IdleRound(apart, image, folder.resolve("idle-" + i), samples).run();
-            new FloodRound(apart, image, folder.resolve("flood-" + i), samples).run();
+            for (Part part : parts) {
+                switch (part) {
+                    case SIMULATOR -> simulate(i, samples);
+                    case SYNC -> new SyncRound(apart, image, chain, blocks, samples).run();
+                    case IDLE ->
+                            new IdleRound(apart, image, folder.resolve("idle-" + i), samples).run();
+                    case FLOOD ->
+                            new FloodRound(apart, image, folder.resolve("flood-" + i), samples)
+                                    .run();
+                }
+            }
         }
         return samples;
     }
 
-    private void simulate(Path checkout, int seed, Samples samples)
-            throws IOException, InterruptedException {
-        for (String line : TestProgram.run(TestProgram.simulation(machine, checkout, seed))) {
+    private void simulate(int seed, Samples samples) throws IOException, InterruptedException {
+        for (String line :
+                TestProgram.run(
+                        TestProgram.command(
+                                machine, "io.timecoin.node.simulation.MeasureSimulation", seed))) {
             String[] figure = line.split(" ", -1);
             Optional.ofNullable(NodeMeasures.SIMULATED.get(figure[0]))
                     .ifPresent(measure -> samples.add(measure, Double.parseDouble(figure[1])));

@@ -17,8 +17,6 @@ record ManyCoins(SeparateMachine apart, String image, Samples samples) {
     /** Units of 10^-8 TIME in each coin: the treasury of a test network has enough for millions of them. */
     private static final long VALUE = 100_000;
 
-    private static final double BYTES_PER_MB = 1e6;
-
     void run(int coins) throws IOException, InterruptedException, RpcException, WalletException {
         try {
             apart.up();
@@ -29,11 +27,13 @@ record ManyCoins(SeparateMachine apart, String image, Samples samples) {
                     RpcClient node = new RpcClient(funds.access().getFirst().get())) {
                 new CoinSupply(GenesisFunds.of(funds.key(), node), VALUE).make(coins, OWNERS);
             }
-            NodeFigures.read(funds.nodes())
-                    .each("time_node_resident_memory_bytes")
-                    .forEach(bytes ->
-                            samples.add(MoneyMeasures.MEMORY_WITH_COINS, bytes / BYTES_PER_MB));
+            samples.addAll(
+                    MoneyMeasures.MEMORY_WITH_COINS,
+                    NodeFigures.read(funds.nodes()).residentMegabytes());
             new SnapshotRound(apart, image, funds.network(), samples).run();
+            samples.addAll(
+                    MoneyMeasures.MEMORY_AT_REST,
+                    NodeFigures.read(funds.nodes()).residentMegabytes());
         } finally {
             apart.down();
         }

@@ -27,8 +27,6 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
 
     private static final LoadPlan BURST = new LoadPlan(10_000, 1, 0, GRACE);
 
-    private static final double BYTES_PER_MB = 1e6;
-
     void run() throws IOException, InterruptedException, RpcException, WalletException {
         try {
             apart.up();
@@ -44,10 +42,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             samples.add(MoneyMeasures.BURST, (double) burst.finalized());
             samples.add(MoneyMeasures.CUT, burst.connectionsLost());
             samples.addAll(
-                    MoneyMeasures.MEMORY,
-                    NodeFigures.read(funds.nodes()).each("time_node_resident_memory_bytes").stream()
-                            .map(bytes -> bytes / BYTES_PER_MB)
-                            .toList());
+                    MoneyMeasures.MEMORY, NodeFigures.read(funds.nodes()).residentMegabytes());
         } finally {
             apart.down();
         }
@@ -56,7 +51,9 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
     private void sustain(LocalFunds funds)
             throws IOException, InterruptedException, RpcException, WalletException {
         NodeFigures before = NodeFigures.read(funds.nodes());
+        Duration ownBefore = ProcessFigures.processorTime(ProcessHandle.current());
         LoadReport report = load(funds, SUSTAINED);
+        Duration own = ProcessFigures.processorTime(ProcessHandle.current()).minus(ownBefore);
         NodeFigures after = NodeFigures.read(funds.nodes());
         samples.add(MoneyMeasures.SUSTAINED, report.finalPerSecond());
         samples.add(MoneyMeasures.SUSTAINED_LATE, report.p99Millis());
@@ -67,6 +64,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
         percent(MoneyMeasures.DISK, after.rateSince(before, "time_node_store_write_seconds_sum"));
         percent(MoneyMeasures.PARSING, after.rateSince(before, "time_node_parsing_seconds_total"));
         percent(MoneyMeasures.PROCESSOR, after.rateSince(before, "time_node_cpu_seconds_total"));
+        percent(MoneyMeasures.GENERATOR, (double) own.toNanos() / (after.nanos() - before.nanos()));
         samples.add(
                 MoneyMeasures.MISSED_SLOTS,
                 after.growthSince(before, "time_node_slots_missed_total"));

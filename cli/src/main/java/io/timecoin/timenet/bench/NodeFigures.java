@@ -34,6 +34,11 @@ record NodeFigures(List<List<String>> nodes, long nanos) {
         }
     }
 
+    /** Of each node. */
+    List<Double> residentMegabytes() {
+        return each("time_node_resident_memory_bytes").stream().map(bytes -> bytes / 1e6).toList();
+    }
+
     /** What the meter said, for each node. */
     List<Double> each(String meter) {
         return nodes.stream().map(lines -> value(lines, meter)).toList();

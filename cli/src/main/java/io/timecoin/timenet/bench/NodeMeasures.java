@@ -9,7 +9,7 @@ import java.util.Map;
 /** What the benchmark of nodes measures. */
 final class NodeMeasures {
     static final Measure SYNC =
-            new Measure("sync of empty blocks, all certificates checked", "/s", atLeast(3_000));
+            new Measure("sync of empty blocks, all certificates checked", "/s", atLeast(4_000));
     static final Measure MEMORY =
             new Measure("resident memory after 100,000 blocks", "MB", atMost(120));
 

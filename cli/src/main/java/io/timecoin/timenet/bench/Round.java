@@ -24,6 +24,7 @@ record Round(SeparateMachine apart, String image, Samples samples) {
             samples.add(StartMeasures.UP, apart.up());
             NetworkFolder network = apart.machine().networks().existing(Optional.empty());
             measureRest(network.nodes());
+            samples.add(StartMeasures.COMMAND, apart.millisOfProcess("status"));
             List<List<String>> before = logs(network.nodes());
             readFirstStart(before);
             samples.add(StartMeasures.UPGRADE, apart.seconds("upgrade", "--image", image));

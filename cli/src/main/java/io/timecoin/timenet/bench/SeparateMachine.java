@@ -10,6 +10,7 @@ import io.timecoin.timenet.command.TimenetCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -25,7 +26,9 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
         SeparateMachine apart =
                 new SeparateMachine(
                         new Machine(
-                                new Directories(folder.resolve("state"), folder.resolve("data")),
+                                new Directories(
+                                        folder.resolve("state/timenet"),
+                                        folder.resolve("data/timenet")),
                                 machine.java(),
                                 machine.checkout(),
                                 machine.clock(),
@@ -69,6 +72,19 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
                     "the benchmark ends: timenet " + String.join(" ", arguments) + " failed");
         }
         return (double) (System.nanoTime() - start) / NANOS_PER_SECOND;
+    }
+
+    /** Runs a command as a person does, with the start of its Java; gives the milliseconds that it took. */
+    double millisOfProcess(String command) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        TestProgram.run(
+                List.of(
+                        "env",
+                        "XDG_STATE_HOME=" + folder.resolve("state"),
+                        "XDG_DATA_HOME=" + folder.resolve("data"),
+                        machine.requireCheckout().resolve("timenet").toString(),
+                        command));
+        return (double) Duration.ofNanos(System.nanoTime() - start).toMillis();
     }
 
     @Override

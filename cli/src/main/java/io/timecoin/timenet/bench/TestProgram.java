@@ -6,25 +6,34 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Programs that stand beside the tests of a checkout, as the launcher has built them. */
 final class TestProgram {
     private TestProgram() {}
 
-    /** The command that takes the figures of the simulator once. */
-    static List<String> simulation(Machine machine, Path checkout, int seed) {
+    /** The command that runs a class beside the tests of the core or of the node. */
+    static List<String> command(Machine machine, String program, int argument) {
+        Path modules = machine.requireCheckout().resolve("node-image");
         String classPath =
-                checkout.resolve("node-image/core/target/*")
-                        + File.pathSeparator
-                        + checkout.resolve("node-image/node/target/lib/*");
+                Stream.of(
+                                "core/target/*",
+                                "node/target/*",
+                                "node/target/lib/*",
+                                "node/target/test-classes")
+                        .map(part -> modules.resolve(part).toString())
+                        .collect(Collectors.joining(File.pathSeparator));
         return List.of(
                 machine.java().toString(),
                 "-XX:+UseSerialGC",
-                "-Xmx1g",
+                "-Xmx3g",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Djava.library.path=" + modules.resolve("node/target/native"),
                 "-cp",
                 classPath,
-                "io.timecoin.node.simulation.MeasureSimulation",
-                Integer.toString(seed));
+                program,
+                Integer.toString(argument));
     }
 
     /**

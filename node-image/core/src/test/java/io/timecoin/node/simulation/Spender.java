@@ -38,6 +38,7 @@ final class Spender {
     private final VirtualNetwork network;
     private final Random random;
     private final Signer owner;
+    private final Hash chainId;
     private final boolean cheats;
     private final List<Utxo> coins = new ArrayList<>();
     private final Map<Hash, Transaction> transactions = new TreeMap<>();
@@ -48,6 +49,7 @@ final class Spender {
         this.network = network;
         this.random = random;
         this.cheats = cheats;
+        this.chainId = network.genesis().hash();
         this.owner = network.keys().signer(NAME);
         network.genesis().changes().stream()
                 .map(change -> change.utxo())
@@ -57,14 +59,24 @@ final class Spender {
 
     /** The coins of a spender in the first block of a network. */
     static List<Genesis.Allocation> allocations() {
+        return allocations(COINS);
+    }
+
+    /** So many of them. */
+    static List<Genesis.Allocation> allocations(int coins) {
         Signer owner = new StubSignatures().signer(NAME);
-        return Collections.nCopies(COINS, new Genesis.Allocation(address(owner).toString(), COIN));
+        return Collections.nCopies(coins, new Genesis.Allocation(address(owner).toString(), COIN));
     }
 
     /** Spends from now on, until {@link #stop} or until no coin is left. */
     void start() {
         spending = true;
         next();
+    }
+
+    /** A spend of each coin that is left; none is submitted. */
+    List<Transaction> signAll() {
+        return coins.stream().map(this::payment).toList();
     }
 
     void stop() {
@@ -128,7 +140,7 @@ final class Spender {
                                 new TxOutput(rest - rest / 2, script)),
                         0,
                         0);
-        return SpendProof.sign(network.genesis().hash(), bare, owner);
+        return SpendProof.sign(chainId, bare, owner);
     }
 
     private static Address address(Signer owner) {
