@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class LoadRun implements AutoCloseable {
     private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** A busy node reads calls late: to send them again before would only add to its work. */
+    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     /**
      * Two spends of one coin that are not final after so long never will be: their masternodes have approved either.
      */
@@ -179,11 +182,13 @@ public final class LoadRun implements AutoCloseable {
         }
         Optional<CompletableFuture<JsonNode>> answer = link.send(flight);
         if (answer.isPresent()) {
+            flights.waitFrom(flight.txid(), System.nanoTime() + ANSWER_NANOS);
             var _ = answer.get().whenComplete((_, failure) -> answered(flight, link, failure));
         }
     }
 
     private void answered(SentSpend flight, NodeLink link, @Nullable Throwable failure) {
+        flights.waitFrom(flight.txid(), System.nanoTime());
         if (failure == null) {
             flights.accept(flight.txid());
             return;

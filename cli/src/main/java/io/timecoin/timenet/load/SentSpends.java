@@ -1,6 +1,7 @@
 package io.timecoin.timenet.load;
 
 import io.timecoin.node.crypto.Hash;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ final class SentSpends {
     /** Spends that are final by the word of other nodes than the one that they were sent to. */
     private final Set<Hash> toldElsewhere = new HashSet<>();
 
+    /** When each spend that is on its way was last heard of, or will have been; it is not overdue before. */
+    private final Map<Hash, Long> heard = new HashMap<>();
+
     private int doubleSpent;
 
     /**
@@ -37,6 +41,13 @@ final class SentSpends {
 
     synchronized void start(SentSpend flight) {
         flying.put(flight.txid(), flight);
+    }
+
+    /** The wait for a spend's finality counts from this moment. */
+    synchronized void waitFrom(Hash txid, long nanos) {
+        if (flying.containsKey(txid)) {
+            heard.put(txid, nanos);
+        }
     }
 
     /** A node took a spend. */
@@ -86,9 +97,12 @@ final class SentSpends {
 
     /** Spends that were sent before a moment and are not final, which are to be sent again; noted as tried now. */
     synchronized List<SentSpend> overdue(long beforeNanos, long nowNanos) {
+        heard.keySet().retainAll(flying.keySet());
         List<SentSpend> overdue =
                 flying.values().stream()
-                        .filter(flight -> flight.triedNanos() - beforeNanos < 0)
+                        .filter(flight ->
+                                heard.getOrDefault(flight.txid(), flight.triedNanos()) - beforeNanos
+                                        < 0)
                         .map(flight -> flight.triedAgain(nowNanos))
                         .toList();
         overdue.forEach(flight -> flying.put(flight.txid(), flight));
