@@ -169,7 +169,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 .map(row ->
                         StoreCodec.decode(
                                 directory,
-                                "evidence " + row.key(),
+                                () -> "evidence " + row.key(),
                                 row.value(),
                                 Evidence::fromBytes))
                 .toList();
@@ -385,7 +385,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private <T> Optional<T> read(
             Column column, Bytes key, String what, Function<Bytes, T> decoder) {
         return rows.get(column, key)
-                .map(image -> StoreCodec.decode(directory, what, image, decoder));
+                .map(image -> StoreCodec.decode(directory, () -> what, image, decoder));
     }
 
     @Override

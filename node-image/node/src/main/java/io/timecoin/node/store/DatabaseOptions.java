@@ -12,6 +12,7 @@ import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.ReadOptions;
@@ -42,14 +43,26 @@ final class DatabaseOptions implements AutoCloseable {
     /** Bytes per column family while a database is filled: a million outputs sort themselves in a few buffers. */
     private static final long FILLING_BUFFER = 32L << 20;
 
-    /** Files kept open, each with its index in memory; chains of many files reopen the old ones. */
-    private static final int OPEN_FILES = 64;
+    /**
+     * Bytes of the first sorted level. Every few write buffers all of it is written anew, so it must not be much larger than
+     * they are: with the usual 256 MB each payment costs more than the one before.
+     */
+    private static final long FIRST_LEVEL = 8L << 20;
+
+    /** Bytes per file: what one merge takes at least. */
+    private static final long FILE_BYTES = 16L << 20;
+
+    /** Files kept open; chains of many files reopen the old ones. */
+    private static final int OPEN_FILES = 256;
 
     /** Bytes per file of RocksDB's own log, which holds warnings only. */
     private static final long INFO_LOG = 256L << 10;
 
     /** Bloom bits per key: one lookup in a hundred for an absent key reads a file in vain. */
     private static final double BLOOM_BITS = 10;
+
+    /** Part of a write buffer that is a Bloom filter of its keys. */
+    private static final double BUFFER_FILTER = 0.02;
 
     private static final int ALL_FILES = -1;
 
@@ -61,7 +74,7 @@ final class DatabaseOptions implements AutoCloseable {
     }
 
     private final Use use;
-    private final Cache cache = new LRUCache(BLOCK_CACHE);
+    private final Cache cache = new LRUCache(BLOCK_CACHE, /* numShardBits= */ 0);
     private final BloomFilter filter = new BloomFilter(BLOOM_BITS);
     private final DBOptions database;
     private final ColumnFamilyOptions column;
@@ -108,10 +121,20 @@ final class DatabaseOptions implements AutoCloseable {
                                 new BlockBasedTableConfig()
                                         .setBlockCache(cache)
                                         .setCacheIndexAndFilterBlocks(true)
-                                        .setFilterPolicy(filter));
+                                        .setFilterPolicy(filter)
+                                        // In pieces: whole ones of large files push each other out
+                                        // of the cache.
+                                        .setIndexType(IndexType.kTwoLevelIndexSearch)
+                                        .setPartitionFilters(true));
         if (fills) {
             // Nobody looks for what is written, so it need not be in order before it is in a file.
             column.setMemTableConfig(new VectorMemTableConfig());
+        } else {
+            column.setMaxBytesForLevelBase(FIRST_LEVEL)
+                    .setTargetFileSizeBase(FILE_BYTES)
+                    // Most of what a payment asks for is not there: its lock, its certificate.
+                    .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER)
+                    .setMemtableWholeKeyFiltering(true);
         }
     }
 

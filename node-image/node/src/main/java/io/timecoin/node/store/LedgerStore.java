@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +53,10 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     @Override
     public Optional<Utxo> find(OutPoint outpoint) {
         return read(
-                Column.UTXOS, Bincode.encode(outpoint), "output " + outpoint, Bincode::decodeUtxo);
+                Column.UTXOS,
+                Bincode.encode(outpoint),
+                () -> "output " + outpoint,
+                Bincode::decodeUtxo);
     }
 
     @Override
@@ -95,7 +99,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                     values.accept(output.value());
                 });
         ChainState head =
-                read(Column.META, ChainStore.HEAD, "the head", StoreCodec::toHead)
+                read(Column.META, ChainStore.HEAD, () -> "the head", StoreCodec::toHead)
                         .orElseThrow(() -> StoreRefused.corrupt(directory, "there is no head"));
         return new OutputSet(
                 head.height(), head.hash(), values.getCount(), values.getSum(), hash.end());
@@ -104,7 +108,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     private Utxo output(Database.Row row) {
         Utxo output =
                 StoreCodec.decode(
-                        directory, "output " + row.key(), row.value(), Bincode::decodeUtxo);
+                        directory, () -> "output " + row.key(), row.value(), Bincode::decodeUtxo);
         if (!Bincode.encode(output.outpoint()).equals(row.key())) {
             throw StoreRefused.corrupt(directory, "output " + row.key() + " is another one");
         }
@@ -125,7 +129,8 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public Optional<TransactionPlace> place(Hash txid) {
-        return read(Column.TRANSACTIONS, txid.bytes(), "place of " + txid, LedgerCodec::toPlace);
+        return read(
+                Column.TRANSACTIONS, txid.bytes(), () -> "place of " + txid, LedgerCodec::toPlace);
     }
 
     @Override
@@ -142,7 +147,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return read(
                 Column.SPENT,
                 Bincode.encode(outpoint),
-                "spending of " + outpoint,
+                () -> "spending of " + outpoint,
                 LedgerCodec::toSpent);
     }
 
@@ -151,7 +156,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return read(
                         Column.UNDO,
                         StoreCodec.key(height),
-                        "undo data of block " + height,
+                        () -> "undo data of block " + height,
                         LedgerCodec::toUndo)
                 .orElse(List.of());
     }
@@ -159,7 +164,10 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     @Override
     public Optional<OutputLock> lock(OutPoint outpoint) {
         return read(
-                Column.LOCKS, Bincode.encode(outpoint), "lock of " + outpoint, LedgerCodec::toLock);
+                Column.LOCKS,
+                Bincode.encode(outpoint),
+                () -> "lock of " + outpoint,
+                LedgerCodec::toLock);
     }
 
     @Override
@@ -167,7 +175,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return read(
                 Column.FINALITY,
                 txid.bytes(),
-                "certificate of " + txid,
+                () -> "certificate of " + txid,
                 FinalityCertificate::fromBytes);
     }
 
@@ -177,7 +185,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 .map(row ->
                         StoreCodec.decode(
                                 directory,
-                                "pending transaction " + row.key(),
+                                () -> "pending transaction " + row.key(),
                                 row.value(),
                                 Bincode::decodeTransaction))
                 .toList();
@@ -188,7 +196,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return read(
                 Column.PENDING,
                 txid.bytes(),
-                "pending transaction " + txid,
+                () -> "pending transaction " + txid,
                 Bincode::decodeTransaction);
     }
 
@@ -204,11 +212,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public long adopted() {
-        return read(Column.META, ADOPTED, "the set of the locks", StoreCodec::toHeight).orElse(0L);
+        return read(Column.META, ADOPTED, () -> "the set of the locks", StoreCodec::toHeight)
+                .orElse(0L);
     }
 
     private <T> Optional<T> read(
-            Column column, Bytes key, String what, Function<Bytes, ? extends T> decoder) {
+            Column column, Bytes key, Supplier<String> what, Function<Bytes, ? extends T> decoder) {
         return rows.get(column, key)
                 .map(image -> StoreCodec.decode(directory, what, image, decoder));
     }

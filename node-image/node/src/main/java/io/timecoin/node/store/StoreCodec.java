@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The binary form of what protocol v1 has none for: fields in order, numbers little-endian, as bincode has it. Readers
@@ -38,11 +39,14 @@ final class StoreCodec {
      * @throws StoreRefused which names the value, if it is damaged
      */
     static <T> T decode(
-            Path directory, String what, Bytes image, Function<Bytes, ? extends T> decoder) {
+            Path directory,
+            Supplier<String> what,
+            Bytes image,
+            Function<Bytes, ? extends T> decoder) {
         try {
             return decoder.apply(image);
         } catch (IllegalArgumentException e) {
-            throw StoreRefused.corrupt(directory, what + ": " + e.getMessage(), e);
+            throw StoreRefused.corrupt(directory, what.get() + ": " + e.getMessage(), e);
         }
     }
 
