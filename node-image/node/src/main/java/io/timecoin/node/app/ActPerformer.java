@@ -17,7 +17,7 @@ record ActPerformer(
         NodeMetrics metrics,
         NodeNotices notices,
         Submissions submissions,
-        SyncGarbage garbage)
+        OldGarbage garbage)
         implements Consumer<Act> {
     @Override
     public void accept(Act act) {
@@ -28,6 +28,7 @@ record ActPerformer(
                 metrics.count(notice);
                 notices.publish(notice);
                 submissions.notice(notice);
+                garbage.changed();
             }
             case NodeReport report -> {
                 log.write(report);

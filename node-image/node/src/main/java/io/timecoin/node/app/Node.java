@@ -136,7 +136,7 @@ final class Node implements AutoCloseable {
                                 metrics,
                                 new NodeNotices(feed),
                                 submissions,
-                                new SyncGarbage(System::gc)),
+                                new OldGarbage(System::gc)),
                         gateway.inbox(),
                         clock);
         gateway.inbox().add(new NodeEvent.Peers(new PeerEvent.PeersConfigured(setup.peers())));

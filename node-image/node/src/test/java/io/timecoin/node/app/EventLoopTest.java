@@ -127,7 +127,10 @@ class EventLoopTest {
                         yield List.of();
                     }
                     case NodeEvent.Peers _ -> List.of(persist(event), DIAL);
-                    case NodeEvent.TimerFired _, NodeEvent.Submitted _, NodeEvent.RolloutKnown _, NodeEvent.ToldToStop _ ->
+                    case NodeEvent.TimerFired _,
+                            NodeEvent.Submitted _,
+                            NodeEvent.RolloutKnown _,
+                            NodeEvent.ToldToStop _ ->
                             List.of();
                 });
         inbox.add(closed(1));
@@ -179,7 +182,10 @@ class EventLoopTest {
                                     new NodeEffect.Arm(
                                             new NodeTimer.SlotOpens(7), Duration.ofNanos(5_000)));
                     case NodeEvent.TimerFired(NodeTimer timer) -> List.of(persist(timer));
-                    case NodeEvent.Peers _, NodeEvent.Submitted _, NodeEvent.RolloutKnown _, NodeEvent.ToldToStop _ ->
+                    case NodeEvent.Peers _,
+                            NodeEvent.Submitted _,
+                            NodeEvent.RolloutKnown _,
+                            NodeEvent.ToldToStop _ ->
                             List.of();
                 });
 
