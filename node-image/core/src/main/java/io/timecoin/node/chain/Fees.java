@@ -40,7 +40,11 @@ public final class Fees {
         for (Utxo input : spent) {
             balances.merge(OutputOwner.account(input.scriptPubkey()), -input.value(), Long::sum);
         }
-        return balances.values().stream().mapToLong(balance -> Math.max(0, balance)).sum();
+        long gains = 0;
+        for (long balance : balances.values()) {
+            gains += Math.max(0, balance);
+        }
+        return gains;
     }
 
     static boolean isDust(long value) {

@@ -1,6 +1,5 @@
 package io.timecoin.node.chain;
 
-import java.util.Arrays;
 import java.util.Optional;
 
 /** The sets of rules that this release knows (consensus.md, Rules). A block's header names its own by number. */
@@ -25,7 +24,12 @@ public enum RuleSet {
 
     /** Nothing for rules of a later release. */
     public static Optional<RuleSet> of(int number) {
-        return Arrays.stream(values()).filter(rules -> rules.number == number).findFirst();
+        for (RuleSet rules : values()) {
+            if (rules.number == number) {
+                return Optional.of(rules);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Those of a block; the version of the genesis block means something else. */

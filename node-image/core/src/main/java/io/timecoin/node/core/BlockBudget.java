@@ -15,7 +15,7 @@ final class BlockBudget {
     /** A block of so many bytes is decided in time on any machine: about 900 payments. */
     static final long LEAST = 256 * 1024;
 
-    /** A block decided within this part of the interval leaves room for a larger one. */
+    /** A block decided within this part of the interval leaves room for one twice as large. */
     private static final int QUICK_PART = 4;
 
     /** A block that took more than this part of the interval was too large. */
@@ -43,8 +43,10 @@ final class BlockBudget {
     void decided(long blockBytes, int round, Duration took) {
         if (round > 0 || took.compareTo(interval.dividedBy(SLOW_PART)) > 0) {
             bytes = Math.max(LEAST, bytes / 2);
-        } else if (2 * blockBytes > bytes && took.compareTo(interval.dividedBy(QUICK_PART)) <= 0) {
-            bytes = Math.min(BlockRules.MAX_BLOCK_BYTES, 2 * bytes);
+        } else if (2 * blockBytes > bytes) {
+            boolean quick = took.compareTo(interval.dividedBy(QUICK_PART)) <= 0;
+            // On busy masternodes no block is quick, however small.
+            bytes = Math.min(BlockRules.MAX_BLOCK_BYTES, bytes + (quick ? bytes : LEAST / 2));
         }
     }
 

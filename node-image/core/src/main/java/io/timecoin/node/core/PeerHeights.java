@@ -1,14 +1,18 @@
 package io.timecoin.node.core;
 
 import io.timecoin.node.consensus.CommitCertificate;
+import io.timecoin.node.consensus.CommitSignature;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How far the chains of the peers go, for people: whoever signed a block has it, masternodes tell their height with their
@@ -18,6 +22,7 @@ final class PeerHeights {
     private final PeerTable peers;
     private final LocalChain chain;
     private final Step<NodeEffect> step;
+    private final Set<PublicKey> counted = new LinkedHashSet<>();
     private Optional<CommitCertificate> newest = Optional.empty();
 
     PeerHeights(PeerTable peers, LocalChain chain, Step<NodeEffect> step) {
@@ -30,14 +35,19 @@ final class PeerHeights {
     void recheck() {
         Optional<CommitCertificate> certificate = chain.newestCertificate();
         if (!certificate.equals(newest)) {
-            newest = certificate;
             certificate.ifPresent(this::signed);
+            newest = certificate;
         }
     }
 
     private void signed(CommitCertificate certificate) {
+        if (newest.filter(before -> before.height() == certificate.height()).isEmpty()) {
+            counted.clear();
+        }
         certificate.signatures().stream()
-                .flatMap(signed -> peers.connection(NodeId.of(signed.voter())).stream())
+                .map(CommitSignature::voter)
+                .filter(counted::add)
+                .flatMap(voter -> peers.connection(NodeId.of(voter)).stream())
                 .forEach(peer -> peers.learnedHeight(peer, certificate.height()));
     }
 

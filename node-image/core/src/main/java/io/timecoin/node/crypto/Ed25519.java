@@ -97,11 +97,18 @@ public final class Ed25519 implements SignatureVerifier {
 
     private final class SeedSigner implements Signer {
         private final PublicKey publicKey;
-        private final PrivateKey privateKey;
+
+        /** Kept, for the provider takes as long to read a key as to sign. */
+        private final java.security.Signature signer;
 
         private SeedSigner(PublicKey publicKey, PrivateKey privateKey) {
             this.publicKey = publicKey;
-            this.privateKey = privateKey;
+            try {
+                signer = newSignature();
+                signer.initSign(privateKey);
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("the crypto provider refuses a key", e);
+            }
         }
 
         @Override
@@ -110,10 +117,8 @@ public final class Ed25519 implements SignatureVerifier {
         }
 
         @Override
-        public Signature sign(Bytes message) {
+        public synchronized Signature sign(Bytes message) {
             try {
-                java.security.Signature signer = newSignature();
-                signer.initSign(privateKey);
                 signer.update(message.toArray());
                 return new Signature(Bytes.of(signer.sign()));
             } catch (GeneralSecurityException e) {

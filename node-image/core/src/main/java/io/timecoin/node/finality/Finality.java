@@ -54,6 +54,7 @@ public final class Finality {
     private final RecentIds confirmed = new RecentIds();
     private final Set<Hash> orphans = new LinkedHashSet<>();
     private final Step<FinalityEffect> step = new Step<>();
+    private final Locks locks;
     private final PoolView contents;
     private final Rebroadcaster rebroadcaster;
     private final Outputs outputs;
@@ -76,7 +77,7 @@ public final class Finality {
         this.own = own;
         this.stored = stored;
         this.set = chain.set();
-        Locks locks = new Locks(stored);
+        this.locks = new Locks(stored);
         this.contents = new PoolView(chain, pool, stored);
         this.rebroadcaster = new Rebroadcaster(pool, orphans, step);
         this.outputs = new Outputs(chain, pool, locks);
@@ -328,6 +329,7 @@ public final class Finality {
             pool.find(txid).ifPresent(this::forget);
             pool.rivals(txid, transaction.spends())
                     .forEach(rival -> drop(rival, "an input was spent by " + txid));
+            transaction.spends().forEach(locks::spent);
             announcements.confirmed(transaction, block);
         }
         // First of all: no approval of the set before may be counted in the next one.

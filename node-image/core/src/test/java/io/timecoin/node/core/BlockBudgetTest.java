@@ -21,6 +21,13 @@ class BlockBudgetTest {
     }
 
     @Test
+    void fullBlocksThatAreInTimeButNotQuickGrowSlowly() {
+        budget.decided(budget.bytes(0), 0, Duration.ofMillis(800));
+
+        assertThat(budget.bytes(0)).isStrictlyBetween(BlockBudget.LEAST, 2 * BlockBudget.LEAST);
+    }
+
+    @Test
     void emptyBlocksSayNothingOfLargerOnes() {
         long before = budget.bytes(0);
 

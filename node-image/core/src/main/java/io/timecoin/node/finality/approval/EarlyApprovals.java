@@ -30,27 +30,30 @@ public final class EarlyApprovals {
 
     /** Who approves the transaction, as far as is known. */
     public List<PublicKey> voters(Hash txid) {
-        return byVoter.entrySet().stream()
-                .filter(voter -> voter.getValue().containsKey(txid))
-                .map(Map.Entry::getKey)
-                .toList();
+        List<PublicKey> voters = new ArrayList<>();
+        for (ApprovalBatch.Entry approval : of(txid)) {
+            voters.add(approval.batch().voter());
+        }
+        return voters;
     }
 
     /** The approvals of a transaction so far. */
     List<ApprovalBatch.Entry> of(Hash txid) {
-        return byVoter.values().stream()
-                .flatMap(kept -> Optional.ofNullable(kept.get(txid)).stream())
-                .toList();
+        List<ApprovalBatch.Entry> found = new ArrayList<>();
+        for (Map<Hash, ApprovalBatch.Entry> kept : byVoter.values()) {
+            ApprovalBatch.Entry approval = kept.get(txid);
+            if (approval != null) {
+                found.add(approval);
+            }
+        }
+        return found;
     }
 
     /** Hands over what waited for a transaction. */
     public List<ApprovalBatch.Entry> take(Hash txid) {
-        List<ApprovalBatch.Entry> taken = new ArrayList<>();
-        for (Map<Hash, ApprovalBatch.Entry> kept : byVoter.values()) {
-            ApprovalBatch.Entry approval = kept.remove(txid);
-            if (approval != null) {
-                taken.add(approval);
-            }
+        List<ApprovalBatch.Entry> taken = of(txid);
+        if (!taken.isEmpty()) {
+            byVoter.values().forEach(kept -> kept.remove(txid));
         }
         return taken;
     }

@@ -28,6 +28,11 @@ public final class Locks {
         add(outpoint, new OutputLock(txid, lockedAt));
     }
 
+    /** A block has spent it: the store forgets its lock too. */
+    public void spent(OutPoint outpoint) {
+        newest.remove(outpoint);
+    }
+
     /** No transaction may have the output. */
     void contest(OutPoint outpoint, long lockedAt) {
         add(outpoint, OutputLock.contested(outpoint, lockedAt));

@@ -22,7 +22,7 @@ public final class Outputs {
     }
 
     public Optional<Utxo> available(OutPoint outpoint) {
-        return chain.unspent().find(outpoint).or(() -> pool.certifiedOutput(outpoint));
+        return pool.certifiedOutput(outpoint).or(() -> chain.unspent().find(outpoint));
     }
 
     /** Whether everything that the transaction spends is there. */

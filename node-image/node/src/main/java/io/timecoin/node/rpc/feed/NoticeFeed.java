@@ -1,5 +1,6 @@
 package io.timecoin.node.rpc.feed;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -14,10 +15,12 @@ public final class NoticeFeed {
      * @param notice asked for only if somebody has
      */
     public void publish(Topic topic, Supplier<Notice> notice) {
-        List<Subscription> interested =
-                subscriptions.stream()
-                        .filter(subscription -> subscription.topic() == topic)
-                        .toList();
+        List<Subscription> interested = new ArrayList<>();
+        for (Subscription subscription : subscriptions) {
+            if (subscription.topic() == topic) {
+                interested.add(subscription);
+            }
+        }
         if (!interested.isEmpty()) {
             Notice made = notice.get();
             interested.forEach(subscription -> subscription.offer(made));

@@ -114,9 +114,12 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         boolean more = true;
         while (more && channel.isWritable()) {
             Optional<String> next = session.nextPush();
-            next.ifPresent(text -> write(new TextWebSocketFrame(text)));
+            next.ifPresent(text -> {
+                var _ = channel.write(new TextWebSocketFrame(text));
+            });
             more = next.isPresent();
         }
+        channel.flush();
     }
 
     /** A client that makes room reads: that is a sign of life too, for its pongs wait while it has no room. */
