@@ -57,8 +57,8 @@ public final class LoadRun implements AutoCloseable {
     private final Funds funds;
     private final Terminal terminal;
     private final List<NodeLink> links = new ArrayList<>();
-    private final SentSpends flights = new SentSpends();
-    private final SpendCounts tally = new SpendCounts();
+    private final SentSpends spends = new SentSpends();
+    private final SpendCounts counts = new SpendCounts();
     private final LinkedBlockingQueue<LoadCoin> ready = new LinkedBlockingQueue<>();
     private List<OwnedKey> owners = List.of();
     private Hash chainId = Hash.ZERO;
@@ -128,7 +128,7 @@ public final class LoadRun implements AutoCloseable {
             if (coin != null) {
                 submit(coin, i);
             } else {
-                tally.refused("NO_COIN_READY");
+                counts.refused("NO_COIN_READY");
             }
         }
     }
@@ -136,18 +136,18 @@ public final class LoadRun implements AutoCloseable {
     private void submit(LoadCoin coin, int number) {
         boolean rivalry = nodes.size() > 1 && isRivalry(number);
         int node = number % nodes.size();
-        SentSpend flight = flight(coin, number, node);
+        SentSpend sent = spend(coin, number, node);
         if (!rivalry) {
-            flights.start(flight);
-            send(flight, links.get(node));
+            spends.start(sent);
+            send(sent, links.get(node));
             return;
         }
         pairs++;
         int other = (number + 1) % nodes.size();
-        SentSpend rival = flight(coin, number + 1, other);
-        flights.start(flight.withRival(rival.txid()));
-        flights.start(rival.withRival(flight.txid()));
-        send(flight, links.get(node));
+        SentSpend rival = spend(coin, number + 1, other);
+        spends.start(sent.withRival(rival.txid()));
+        spends.start(rival.withRival(sent.txid()));
+        send(sent, links.get(node));
         send(rival, links.get(other));
     }
 
@@ -158,7 +158,7 @@ public final class LoadRun implements AutoCloseable {
         return after > before;
     }
 
-    private SentSpend flight(LoadCoin coin, int number, int node) {
+    private SentSpend spend(LoadCoin coin, int number, int node) {
         OwnedKey receiver = owners.get((number + 1) % owners.size());
         long value = coin.value() - Math.max(Fees.MINIMUM, coin.value() / Fees.RATE_DIVISOR);
         Address owner = coin.owner().address(network);
@@ -176,41 +176,41 @@ public final class LoadRun implements AutoCloseable {
         return new SentSpend(txid, transaction, made, now, node, Optional.empty(), now);
     }
 
-    private void send(SentSpend flight, NodeLink link) {
-        if (!flight.isResent()) {
-            tally.submitted();
+    private void send(SentSpend sent, NodeLink link) {
+        if (!sent.isResent()) {
+            counts.submitted();
         }
-        Optional<CompletableFuture<JsonNode>> answer = link.send(flight);
+        Optional<CompletableFuture<JsonNode>> answer = link.send(sent);
         if (answer.isPresent()) {
-            flights.waitFrom(flight.txid(), System.nanoTime() + ANSWER_NANOS);
-            var _ = answer.get().whenComplete((_, failure) -> answered(flight, link, failure));
+            spends.waitFrom(sent.txid(), System.nanoTime() + ANSWER_NANOS);
+            var _ = answer.get().whenComplete((_, failure) -> answered(sent, link, failure));
         }
     }
 
-    private void answered(SentSpend flight, NodeLink link, @Nullable Throwable failure) {
-        flights.waitFrom(flight.txid(), System.nanoTime());
+    private void answered(SentSpend sent, NodeLink link, @Nullable Throwable failure) {
+        spends.waitFrom(sent.txid(), System.nanoTime());
         if (failure == null) {
-            flights.accept(flight.txid());
+            spends.accept(sent.txid());
             return;
         }
         Throwable cause = failure instanceof CompletionException e ? e.getCause() : failure;
         if (!(cause instanceof RpcException refusal)) {
             throw new IllegalStateException("a call failed in an unknown way", failure);
         }
-        tally.refused(refusal.reason());
+        counts.refused(refusal.reason());
         switch (refusal.reason()) {
             case RpcException.UNREACHABLE -> link.broken();
-            case "INVALID", "CONFLICT" -> flights.crash(flight.txid());
+            case "INVALID", "CONFLICT" -> spends.giveUp(sent.txid());
             default -> {}
         }
     }
 
     private void landed(Hash txid, int node) {
         long now = System.nanoTime();
-        flights.land(txid, node)
-                .ifPresent(flight -> {
-                    tally.finalAfter(now - flight.sentNanos(), now);
-                    ready.add(flight.made());
+        spends.land(txid, node)
+                .ifPresent(sent -> {
+                    counts.finalAfter(now - sent.sentNanos(), now);
+                    ready.add(sent.made());
                 });
     }
 
@@ -226,17 +226,17 @@ public final class LoadRun implements AutoCloseable {
         }
         long now = System.nanoTime();
         int turn = 0;
-        for (SentSpend flight : flights.overdue(now - RESEND_NANOS, now)) {
-            if (flights.isToldElsewhere(flight.txid())) {
-                landed(flight.txid(), flight.node());
+        for (SentSpend sent : spends.overdue(now - RESEND_NANOS, now)) {
+            if (spends.isToldElsewhere(sent.txid())) {
+                landed(sent.txid(), sent.node());
             } else {
-                send(flight, links.get((flight.node() + ++turn) % links.size()));
+                send(sent, links.get((sent.node() + ++turn) % links.size()));
             }
         }
     }
 
     private List<SentSpend> missing() {
-        return flights.missing(System.nanoTime() - FROZEN_NANOS);
+        return spends.missing(System.nanoTime() - FROZEN_NANOS);
     }
 
     /** How many final spends are in no block when the grace is over. */
@@ -248,9 +248,9 @@ public final class LoadRun implements AutoCloseable {
             resendOverdue();
             missing = inNoBlock(confirmations);
         }
-        for (SentSpend flight : missing()) {
+        for (SentSpend sent : missing()) {
             terminal.say(
-                    "not final: %s, sent to node %d first".formatted(flight.txid(), flight.node()));
+                    "not final: %s, sent to node %d first".formatted(sent.txid(), sent.node()));
         }
         return missing;
     }
@@ -259,7 +259,7 @@ public final class LoadRun implements AutoCloseable {
         for (Supplier<NodeAccess> node : nodes) {
             try (RpcClient client = new RpcClient(node.get())) {
                 confirmations.readOn(client);
-                return confirmations.missing(flights.landed());
+                return confirmations.missing(spends.landed());
             } catch (RpcException e) {
                 terminal.say(String.valueOf(e.getMessage()));
             }
@@ -269,27 +269,27 @@ public final class LoadRun implements AutoCloseable {
 
     private LoadReport report(long start, int missing) {
         double seconds =
-                (double) Math.max(1, tally.lastFinalNanos() - start) / (double) NANOS_PER_SECOND;
-        SentSpends.Account account = flights.account();
+                (double) Math.max(1, counts.lastFinalNanos() - start) / (double) NANOS_PER_SECOND;
+        SentSpends.Account account = spends.account();
         int landed = account.landed();
         return new LoadReport(
                 nodes.size(),
-                tally.submittedCount(),
+                counts.submittedCount(),
                 account.accepted(),
-                Map.copyOf(tally.refusals()),
-                tally.finalCount(),
+                Map.copyOf(counts.refusals()),
+                counts.finalCount(),
                 Math.max(0, landed - missing),
                 account.outdone(),
                 account.frozen(),
                 account.lost() + Math.min(landed, missing),
                 pairs,
-                flights.doubleSpent(),
+                spends.doubleSpent(),
                 seconds,
-                (double) tally.finalCount() / seconds,
-                tally.percentile(50),
-                tally.percentile(90),
-                tally.percentile(99),
-                tally.percentile(100),
+                (double) counts.finalCount() / seconds,
+                counts.percentile(50),
+                counts.percentile(90),
+                counts.percentile(99),
+                counts.percentile(100),
                 links.stream().mapToInt(NodeLink::lost).sum());
     }
 

@@ -40,12 +40,12 @@ final class NodeLink implements AutoCloseable {
     }
 
     /** Sends a transaction; nothing where there is no connection now. */
-    Optional<CompletableFuture<JsonNode>> send(SentSpend flight) {
+    Optional<CompletableFuture<JsonNode>> send(SentSpend sent) {
         Optional<RpcSocket> open;
         synchronized (this) {
             open = socket;
         }
-        return open.map(at -> at.send("sendrawtransaction", flight.hex()));
+        return open.map(at -> at.send("sendrawtransaction", sent.hex()));
     }
 
     /** The connection does not work any more. */

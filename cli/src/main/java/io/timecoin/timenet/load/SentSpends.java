@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Every spend from its first submission until it is final. Safe for use by several threads. */
 final class SentSpends {
-    private final Map<Hash, SentSpend> flying = new LinkedHashMap<>();
+    private final Map<Hash, SentSpend> underWay = new LinkedHashMap<>();
 
     /** Spends that a node took, or that are final. */
     private final Set<Hash> accepted = new HashSet<>();
@@ -39,13 +39,13 @@ final class SentSpends {
      */
     record Account(int accepted, int landed, int outdone, int frozen, int lost) {}
 
-    synchronized void start(SentSpend flight) {
-        flying.put(flight.txid(), flight);
+    synchronized void start(SentSpend sent) {
+        underWay.put(sent.txid(), sent);
     }
 
     /** The wait for a spend's finality counts from this moment. */
     synchronized void waitFrom(Hash txid, long nanos) {
-        if (flying.containsKey(txid)) {
+        if (underWay.containsKey(txid)) {
             heard.put(txid, nanos);
         }
     }
@@ -60,24 +60,24 @@ final class SentSpends {
         if (beaten.contains(txid)) {
             doubleSpent++;
         }
-        SentSpend flight = flying.get(txid);
-        if (flight == null) {
+        SentSpend sent = underWay.get(txid);
+        if (sent == null) {
             return Optional.empty();
         }
-        if (flight.node() != node && !flight.isResent()) {
+        if (sent.node() != node && !sent.isResent()) {
             toldElsewhere.add(txid);
             return Optional.empty();
         }
-        flying.remove(txid);
+        underWay.remove(txid);
         toldElsewhere.remove(txid);
         landed.add(txid);
         accepted.add(txid);
-        flight.rival().ifPresent(this::settleRival);
-        return Optional.of(flight);
+        sent.rival().ifPresent(this::settleRival);
+        return Optional.of(sent);
     }
 
     private void settleRival(Hash rival) {
-        flying.remove(rival);
+        underWay.remove(rival);
         beaten.add(rival);
     }
 
@@ -89,23 +89,23 @@ final class SentSpends {
     }
 
     /** A node refused a spend for good: it will never be, unless another node has taken it. */
-    synchronized void crash(Hash txid) {
+    synchronized void giveUp(Hash txid) {
         if (!accepted.contains(txid)) {
-            flying.remove(txid);
+            underWay.remove(txid);
         }
     }
 
     /** Spends that were sent before a moment and are not final, which are to be sent again; noted as tried now. */
     synchronized List<SentSpend> overdue(long beforeNanos, long nowNanos) {
-        heard.keySet().retainAll(flying.keySet());
+        heard.keySet().retainAll(underWay.keySet());
         List<SentSpend> overdue =
-                flying.values().stream()
-                        .filter(flight ->
-                                heard.getOrDefault(flight.txid(), flight.triedNanos()) - beforeNanos
+                underWay.values().stream()
+                        .filter(sent ->
+                                heard.getOrDefault(sent.txid(), sent.triedNanos()) - beforeNanos
                                         < 0)
-                        .map(flight -> flight.triedAgain(nowNanos))
+                        .map(sent -> sent.triedAgain(nowNanos))
                         .toList();
-        overdue.forEach(flight -> flying.put(flight.txid(), flight));
+        overdue.forEach(sent -> underWay.put(sent.txid(), sent));
         return overdue;
     }
 
@@ -115,8 +115,8 @@ final class SentSpends {
      * @param frozenBefore of two rivals that were sent before this moment none will be
      */
     synchronized List<SentSpend> missing(long frozenBefore) {
-        return flying.values().stream()
-                .filter(flight -> flight.rival().isEmpty() || flight.sentNanos() - frozenBefore > 0)
+        return underWay.values().stream()
+                .filter(sent -> sent.rival().isEmpty() || sent.sentNanos() - frozenBefore > 0)
                 .toList();
     }
 
@@ -126,7 +126,7 @@ final class SentSpends {
         for (Hash txid : accepted) {
             if (beaten.contains(txid) && !landed.contains(txid)) {
                 outdone++;
-            } else if (isRival(flying.get(txid))) {
+            } else if (isRival(underWay.get(txid))) {
                 frozen++;
             }
         }
@@ -134,8 +134,8 @@ final class SentSpends {
         return new Account(accepted.size(), landed.size(), outdone, frozen, lost);
     }
 
-    private static boolean isRival(@Nullable SentSpend flight) {
-        return flight != null && flight.rival().isPresent();
+    private static boolean isRival(@Nullable SentSpend sent) {
+        return sent != null && sent.rival().isPresent();
     }
 
     /** The ids of all that are final. */

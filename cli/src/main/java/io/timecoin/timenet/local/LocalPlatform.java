@@ -69,29 +69,29 @@ public final class LocalPlatform implements AutoCloseable {
         if (desired.getSpec().chain().join() != null) {
             JoinedGenesis.keep(network, desired.getSpec().chain().join());
         }
-        List<NodeSlot> seats = NodeSlot.of(desired.getSpec(), network.nodes());
+        List<NodeSlot> nodeSlots = NodeSlot.of(desired.getSpec(), network.nodes());
         List<CompletableFuture<Masternode>> looks =
-                seats.stream()
-                        .map(seat -> CompletableFuture.supplyAsync(() -> look(seat), polls))
+                nodeSlots.stream()
+                        .map(nodeSlot -> CompletableFuture.supplyAsync(() -> look(nodeSlot), polls))
                         .toList();
         List<Masternode> masternodes = looks.stream().map(CompletableFuture::join).toList();
-        Enrolment enrolment = new Enrolment(nodeIds(seats), registrar.obstacles());
+        Enrolment enrolment = new Enrolment(nodeIds(nodeSlots), registrar.obstacles());
         return new Observed(masternodes, enrolment, clock.instant());
     }
 
-    private Map<String, String> nodeIds(List<NodeSlot> seats) {
+    private Map<String, String> nodeIds(List<NodeSlot> nodeSlots) {
         Map<String, String> ids = new TreeMap<>();
-        for (NodeSlot seat : seats) {
-            network.node(seat.name())
+        for (NodeSlot nodeSlot : nodeSlots) {
+            network.node(nodeSlot.name())
                     .publicKey()
                     .map(PublicKey::fromHex)
-                    .ifPresent(key -> ids.put(seat.name(), NodeId.of(key).toHex()));
+                    .ifPresent(key -> ids.put(nodeSlot.name(), NodeId.of(key).toHex()));
         }
         return ids;
     }
 
-    private Masternode look(NodeSlot seat) {
-        NodeFolder node = network.node(seat.name());
+    private Masternode look(NodeSlot nodeSlot) {
+        NodeFolder node = network.node(nodeSlot.name());
         ProcessStep.Facts facts = processes.facts(node);
         Optional<Instance> instance = facts.process().map(LocalPlatform::instance);
         NodeClient.Answer answer =
@@ -99,9 +99,9 @@ public final class LocalPlatform implements AutoCloseable {
                         ? ask(node, instance)
                         : new NodeClient.Answer(new Health.NotRunning(), false);
         return new Masternode(
-                seat.name(),
-                seat.pool(),
-                seat.tier(),
+                nodeSlot.name(),
+                nodeSlot.pool(),
+                nodeSlot.tier(),
                 facts.wanted(),
                 instance.filter(_ -> facts.alive() || !facts.stopped()),
                 container(node, facts),

@@ -18,89 +18,89 @@ import org.junit.jupiter.api.Test;
 class SentSpendsTest {
     private static final OwnedKey OWNER = OwnedKey.of(Bytes.fromHex("01".repeat(32)));
 
-    private final SentSpends flights = new SentSpends();
+    private final SentSpends spends = new SentSpends();
 
     @Test
     void spendIsMissingUntilItsNodeTellsThatItIsFinal() {
-        SentSpend flight = flight(1, 0, Optional.empty());
-        flights.start(flight);
+        SentSpend sent = sent(1, 0, Optional.empty());
+        spends.start(sent);
 
-        assertThat(flights.missing(0)).containsExactly(flight);
-        assertThat(flights.land(flight.txid(), 1)).isEmpty();
-        assertThat(flights.isToldElsewhere(flight.txid())).isTrue();
-        assertThat(flights.land(flight.txid(), 0)).contains(flight);
-        assertThat(flights.land(flight.txid(), 0)).isEmpty();
-        assertThat(flights.missing(0)).isEmpty();
-        assertThat(flights.isToldElsewhere(flight.txid())).isFalse();
-        assertThat(flights.landed()).containsExactly(flight.txid());
+        assertThat(spends.missing(0)).containsExactly(sent);
+        assertThat(spends.land(sent.txid(), 1)).isEmpty();
+        assertThat(spends.isToldElsewhere(sent.txid())).isTrue();
+        assertThat(spends.land(sent.txid(), 0)).contains(sent);
+        assertThat(spends.land(sent.txid(), 0)).isEmpty();
+        assertThat(spends.missing(0)).isEmpty();
+        assertThat(spends.isToldElsewhere(sent.txid())).isFalse();
+        assertThat(spends.landed()).containsExactly(sent.txid());
     }
 
     @Test
     void spendThatWasSentAgainMayBeToldByAnyNode() {
-        SentSpend flight = flight(1, 0, Optional.empty());
-        flights.start(flight);
+        SentSpend sent = sent(1, 0, Optional.empty());
+        spends.start(sent);
 
-        assertThat(flights.overdue(0, 50)).isEmpty();
-        assertThat(flights.overdue(20, 50)).hasSize(1);
-        assertThat(flights.overdue(20, 60)).isEmpty();
-        assertThat(flights.land(flight.txid(), 1)).isPresent();
+        assertThat(spends.overdue(0, 50)).isEmpty();
+        assertThat(spends.overdue(20, 50)).hasSize(1);
+        assertThat(spends.overdue(20, 60)).isEmpty();
+        assertThat(spends.land(sent.txid(), 1)).isPresent();
     }
 
     @Test
     void ofTwoRivalsOneMayLandAndNoneIsMissed() {
-        SentSpend one = flight(1, 0, Optional.of(flight(2, 1, Optional.empty()).txid()));
-        SentSpend other = flight(2, 1, Optional.of(one.txid()));
-        flights.start(one);
-        flights.start(other);
+        SentSpend one = sent(1, 0, Optional.of(sent(2, 1, Optional.empty()).txid()));
+        SentSpend other = sent(2, 1, Optional.of(one.txid()));
+        spends.start(one);
+        spends.start(other);
 
-        assertThat(flights.missing(10)).isEmpty();
-        assertThat(flights.land(one.txid(), 0)).isPresent();
-        assertThat(flights.doubleSpent()).isZero();
+        assertThat(spends.missing(10)).isEmpty();
+        assertThat(spends.land(one.txid(), 0)).isPresent();
+        assertThat(spends.doubleSpent()).isZero();
     }
 
     @Test
     void everySpendThatWasAcceptedIsAccountedFor() {
         List<SentSpend> all =
                 IntStream.range(0, 6)
-                        .mapToObj(number -> flight(number, 0, Optional.empty()))
+                        .mapToObj(number -> sent(number, 0, Optional.empty()))
                         .toList();
         start(all.get(0), all.get(1));
         start(all.get(2), all.get(3));
-        flights.start(all.get(4));
-        flights.start(all.get(5));
-        all.forEach(flight -> flights.accept(flight.txid()));
+        spends.start(all.get(4));
+        spends.start(all.get(5));
+        all.forEach(sent -> spends.accept(sent.txid()));
 
-        flights.land(all.get(0).txid(), 0);
-        flights.land(all.get(4).txid(), 0);
-        flights.crash(all.get(5).txid());
+        spends.land(all.get(0).txid(), 0);
+        spends.land(all.get(4).txid(), 0);
+        spends.giveUp(all.get(5).txid());
 
-        assertThat(flights.account()).isEqualTo(new SentSpends.Account(6, 2, 1, 2, 1));
+        assertThat(spends.account()).isEqualTo(new SentSpends.Account(6, 2, 1, 2, 1));
     }
 
     @Test
     void twoRivalsAreWaitedForUntilTheyAreFrozen() {
-        start(flight(1, 0, Optional.empty()), flight(2, 0, Optional.empty()));
+        start(sent(1, 0, Optional.empty()), sent(2, 0, Optional.empty()));
 
-        assertThat(flights.missing(9)).hasSize(2);
-        assertThat(flights.missing(10)).isEmpty();
+        assertThat(spends.missing(9)).hasSize(2);
+        assertThat(spends.missing(10)).isEmpty();
     }
 
     private void start(SentSpend one, SentSpend other) {
-        flights.start(one.withRival(other.txid()));
-        flights.start(other.withRival(one.txid()));
+        spends.start(one.withRival(other.txid()));
+        spends.start(other.withRival(one.txid()));
     }
 
     @Test
     void twoRivalsThatBothLandAreADoubleSpend() {
-        SentSpend one = flight(1, 0, Optional.of(flight(2, 1, Optional.empty()).txid()));
-        SentSpend other = flight(2, 1, Optional.of(one.txid()));
-        flights.start(one);
-        flights.start(other);
+        SentSpend one = sent(1, 0, Optional.of(sent(2, 1, Optional.empty()).txid()));
+        SentSpend other = sent(2, 1, Optional.of(one.txid()));
+        spends.start(one);
+        spends.start(other);
 
-        flights.land(one.txid(), 0);
-        flights.land(other.txid(), 1);
+        spends.land(one.txid(), 0);
+        spends.land(other.txid(), 1);
 
-        assertThat(flights.doubleSpent()).isEqualTo(1);
+        assertThat(spends.doubleSpent()).isEqualTo(1);
     }
 
     @Test
@@ -112,7 +112,7 @@ class SentSpendsTest {
         assertThat(plan.owners()).isEqualTo(66);
     }
 
-    private static SentSpend flight(int number, int node, Optional<Hash> rival) {
+    private static SentSpend sent(int number, int node, Optional<Hash> rival) {
         OutPoint coin = new OutPoint(Hash.ZERO, number);
         Transaction transaction =
                 new Transaction(

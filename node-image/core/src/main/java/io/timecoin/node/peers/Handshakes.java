@@ -20,24 +20,24 @@ final class Handshakes {
     private final PeerSettings settings;
     private final HandshakeRules rules;
     private final Sessions sessions;
-    private final InboundPolicy admission;
+    private final InboundPolicy inbound;
     private final Dialling dialling;
     private final PeerSearch search;
     private final PeerAddressBook book;
-    private final PeerCounts tally;
+    private final PeerCounts counts;
     private final Step<PeerEffect> out;
     private final ReadyPeers readyPeers;
 
-    Handshakes(PeerContext parts, HandshakeRules rules, ReadyPeers readyPeers) {
-        this.settings = parts.settings();
+    Handshakes(PeerContext context, HandshakeRules rules, ReadyPeers readyPeers) {
+        this.settings = context.settings();
         this.rules = rules;
-        this.sessions = parts.sessions();
-        this.admission = parts.admission();
-        this.dialling = parts.dialling();
-        this.search = parts.search();
-        this.book = parts.book();
-        this.tally = parts.tally();
-        this.out = parts.out();
+        this.sessions = context.sessions();
+        this.inbound = context.inbound();
+        this.dialling = context.dialling();
+        this.search = context.search();
+        this.book = context.book();
+        this.counts = context.counts();
+        this.out = context.out();
         this.readyPeers = readyPeers;
     }
 
@@ -50,15 +50,15 @@ final class Handshakes {
                         event.remote(),
                         EncryptionOffer.in(event.nonce(), settings.encryption()),
                         now);
-        tally.begun();
+        counts.begun();
         out.add(new PeerReport.HandshakeBegun(session.id, session.direction, session.remote));
         if (!session.isOutbound()) {
-            Optional<Refused> refusal = admission.judgeOpening(session, sessions.all(), now);
+            Optional<Refused> refusal = inbound.judgeOpening(session, sessions.all(), now);
             if (refusal.isPresent()) {
                 fail(session, refusal.get(), now);
                 return;
             }
-            admission.toMakeRoom(sessions.all()).ifPresent(slowest -> fail(slowest, noRoom(), now));
+            inbound.toMakeRoom(sessions.all()).ifPresent(slowest -> fail(slowest, noRoom(), now));
         }
         sessions.add(session);
         out.add(
@@ -136,7 +136,7 @@ final class Handshakes {
             }
             case Encrypt() -> encrypt(session, Optional.of(rules.encryptAnswer()));
             case Reference() -> {
-                Optional<Refused> refusal = admission.judgeProven(session, sessions.all(), now);
+                Optional<Refused> refusal = inbound.judgeProven(session, sessions.all(), now);
                 if (refusal.isPresent()) {
                     fail(session, refusal.get(), now);
                 } else {
@@ -179,7 +179,7 @@ final class Handshakes {
 
     private void onProof(Session session, Ack ack, Instant now) {
         rules.judgeProof(ack, session.hello.orElseThrow(), session.nonce, session.link)
-                .or(() -> admission.judgeProven(session, sessions.all(), now))
+                .or(() -> inbound.judgeProven(session, sessions.all(), now))
                 .ifPresentOrElse(
                         refused -> fail(session, refused, now), () -> readyPeers.add(session, now));
     }
@@ -234,14 +234,14 @@ final class Handshakes {
     }
 
     private void settle(Session session, Refused why, Instant now) {
-        tally.closed(why.reason());
+        counts.closed(why.reason());
         if (why.reason().isRefusal()) {
-            tally.refused();
+            counts.refused();
             out.add(
                     new PeerReport.ConnectionRefused(
                             session.id, session.remote, why.reason(), why.detail()));
         } else {
-            tally.failed();
+            counts.failed();
             out.add(
                     new PeerReport.HandshakeFailed(
                             session.id,
@@ -251,7 +251,7 @@ final class Handshakes {
                             why.detail()));
         }
         if (why.reason().isFault()) {
-            admission.onFault(session, now);
+            inbound.onFault(session, now);
         }
         if (session.isOutbound()) {
             if (why.reason() == CloseReason.SELF_CONNECTION) {

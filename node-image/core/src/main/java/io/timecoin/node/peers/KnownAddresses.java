@@ -15,11 +15,11 @@ final class KnownAddresses {
     /** Enough to begin with where some of the nodes are away. */
     private static final int ENTRANCES = 3;
 
-    private final PeerContext parts;
+    private final PeerContext context;
     private List<ConfiguredPeer> advertised = List.of();
 
-    KnownAddresses(PeerContext parts) {
-        this.parts = parts;
+    KnownAddresses(PeerContext context) {
+        this.context = context;
     }
 
     /** From now on these stand in for the names that only this cluster knows. */
@@ -29,10 +29,10 @@ final class KnownAddresses {
 
     Optional<PeerAddress> own() {
         return advertised.stream()
-                .filter(node -> node.id().equals(Optional.of(parts.local().id())))
+                .filter(node -> node.id().equals(Optional.of(context.local().id())))
                 .map(ConfiguredPeer::address)
                 .findFirst()
-                .or(parts.local()::listenAddress);
+                .or(context.local()::listenAddress);
     }
 
     /** A masternode has signed where it is. */
@@ -40,8 +40,8 @@ final class KnownAddresses {
         PeerNames.parse(text)
                 .filter(address -> Reach.isOfUse(address, from.remote))
                 .ifPresent(address -> {
-                    parts.book().onAnnounced(address, member);
-                    parts.search().learned();
+                    context.book().onAnnounced(address, member);
+                    context.search().learned();
                 });
     }
 
@@ -59,7 +59,7 @@ final class KnownAddresses {
         List<PeerAddress> known =
                 outward(
                                 Stream.concat(
-                                        parts.local().listenAddress().stream(),
+                                        context.local().listenAddress().stream(),
                                         all(WireLimits.PEERS)))
                         .toList();
         return Reach.furthest(known).stream().limit(ENTRANCES).toList();
@@ -76,13 +76,13 @@ final class KnownAddresses {
     /** What the operator's list says, what peers say of themselves, and where others were met. */
     private Stream<PeerAddress> all(int limit) {
         return Stream.of(
-                        parts.dialling().configuredAddresses(),
-                        parts.sessions().ready().stream()
+                        context.dialling().configuredAddresses(),
+                        context.sessions().ready().stream()
                                 .flatMap(session -> session.hello.stream())
                                 .map(NodeHello::listenAddress)
                                 .flatMap(text -> PeerNames.parse(text).stream())
                                 .toList(),
-                        parts.book().reached(limit))
+                        context.book().reached(limit))
                 .flatMap(List::stream)
                 .distinct();
     }

@@ -7,11 +7,11 @@ record PeerContext(
         PeerSettings settings,
         LocalNode local,
         Sessions sessions,
-        InboundPolicy admission,
+        InboundPolicy inbound,
         PeerAddressBook book,
         Dialling dialling,
         PeerSearch search,
-        PeerCounts tally,
+        PeerCounts counts,
         DuplicateKeys twins,
         Step<PeerEffect> out) {
     static PeerContext create(PeerSettings settings, LocalNode local) {

@@ -23,21 +23,22 @@ final class PeerMessages {
      */
     private static final int MAX_BAD_LINES = 10;
 
-    private final PeerContext parts;
+    private final PeerContext context;
     private final ReadyPeers readyPeers;
     private final KnownAddresses addresses;
 
-    PeerMessages(PeerContext parts, ReadyPeers readyPeers, KnownAddresses addresses) {
-        this.parts = parts;
+    PeerMessages(PeerContext context, ReadyPeers readyPeers, KnownAddresses addresses) {
+        this.context = context;
         this.readyPeers = readyPeers;
         this.addresses = addresses;
     }
 
     /** Tells addresses unasked, to all but reference nodes. */
     void tellAddresses() {
-        parts.sessions().ready().stream()
+        context.sessions().ready().stream()
                 .filter(peer -> peer.hello.isPresent())
-                .forEach(peer -> parts.out().add(new PeerEffect.Send(peer.id, addressesFor(peer))));
+                .forEach(peer ->
+                        context.out().add(new PeerEffect.Send(peer.id, addressesFor(peer))));
     }
 
     /** Handles a message of either direction. */
@@ -45,21 +46,21 @@ final class PeerMessages {
         onTraffic(session);
         switch (message) {
             case Ping(long nonce, long timestamp) ->
-                    parts.out()
+                    context.out()
                             .add(
                                     new PeerEffect.Send(
                                             session.id, new Pong(nonce, now.getEpochSecond())));
             case Pong(long nonce, long timestamp) -> session.liveness.onPong(nonce, timestamp, now);
             case GetPeers() ->
-                    parts.out().add(new PeerEffect.Send(session.id, addressesFor(session)));
+                    context.out().add(new PeerEffect.Send(session.id, addressesFor(session)));
             case PeersResponse(List<String> peers) -> onPeers(peers);
             case Ack ack when DuplicateKeys.isNotice(ack) ->
-                    session.nodeId().ifPresent(peer -> parts.twins().toldBy(peer, now));
+                    session.nodeId().ifPresent(peer -> context.twins().toldBy(peer, now));
             // A second handshake is ignored (protocol.md, Reference nodes), and nobody needs the
             // others.
             case Handshake _, Ack _, Version _ -> {}
             case Message other ->
-                    parts.out().add(new PeerEffect.Deliver(readyPeers.inUse(session), other));
+                    context.out().add(new PeerEffect.Deliver(readyPeers.inUse(session), other));
         }
     }
 
@@ -87,13 +88,13 @@ final class PeerMessages {
     }
 
     private void close(Session session, LineFault fault, String detail, Instant now) {
-        parts.admission().onFault(session, now);
+        context.inbound().onFault(session, now);
         readyPeers.close(session, reason(fault), detail, now);
     }
 
     private void onTraffic(Session session) {
         if (!session.liveness.heard()) {
-            parts.dialling().onAlive(session);
+            context.dialling().onAlive(session);
         }
         session.liveness.onTraffic();
     }
@@ -102,9 +103,9 @@ final class PeerMessages {
         peers.stream()
                 .limit(MAX_TAKEN_ADDRESSES)
                 .flatMap(text -> PeerNames.parse(text).stream())
-                .filter(address -> !parts.dialling().isConfigured(address))
-                .forEach(parts.book()::onTold);
-        parts.search().learned();
+                .filter(address -> !context.dialling().isConfigured(address))
+                .forEach(context.book()::onTold);
+        context.search().learned();
     }
 
     private PeersResponse addressesFor(Session peer) {

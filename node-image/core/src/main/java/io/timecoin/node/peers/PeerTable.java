@@ -26,10 +26,10 @@ public final class PeerTable {
                             status.peer().nodeId().map(NodeId::toHex).orElse("reference"))
                     .thenComparing(PeerStatus::connection);
 
-    private final PeerContext parts;
+    private final PeerContext context;
     private final Sessions sessions;
     private final ReadyPeers readyPeers;
-    private final Handshakes connections;
+    private final Handshakes handshakes;
     private final PeerMessages messages;
     private final KnownAddresses addresses;
 
@@ -39,28 +39,28 @@ public final class PeerTable {
             LocalNode local,
             SignatureVerifier verifier,
             Collection<NodeId> members) {
-        this.parts = PeerContext.create(settings, local);
-        this.sessions = parts.sessions();
-        this.readyPeers = new ReadyPeers(parts);
-        this.addresses = new KnownAddresses(parts);
-        this.connections =
+        this.context = PeerContext.create(settings, local);
+        this.sessions = context.sessions();
+        this.readyPeers = new ReadyPeers(context);
+        this.addresses = new KnownAddresses(context);
+        this.handshakes =
                 new Handshakes(
-                        parts,
+                        context,
                         new HandshakeRules(local, addresses::own, settings.encryption(), verifier),
                         readyPeers);
 
-        this.messages = new PeerMessages(parts, readyPeers, addresses);
-        parts.admission().setMembers(members);
-        parts.search().setMembers(members);
+        this.messages = new PeerMessages(context, readyPeers, addresses);
+        context.inbound().setMembers(members);
+        context.search().setMembers(members);
     }
 
     /** Takes one event and answers with what is to be done about it, in order. */
     public List<PeerEffect> step(PeerEvent event, Instant now) {
         switch (event) {
-            case PeerEvent.ConnectionOpened opened -> connections.open(opened, now);
+            case PeerEvent.ConnectionOpened opened -> handshakes.open(opened, now);
             case PeerEvent.ConnectionEncrypted(ConnectionId id, Bytes binding) ->
                     sessions.find(id)
-                            .ifPresent(session -> connections.onEncrypted(session, binding));
+                            .ifPresent(session -> handshakes.onEncrypted(session, binding));
             case PeerEvent.MessageReceived(ConnectionId id, Message message) ->
                     sessions.find(id).ifPresent(session -> onMessage(session, message, now));
             case PeerEvent.LineRefused(ConnectionId id, LineFault fault, String detail) ->
@@ -68,11 +68,11 @@ public final class PeerTable {
             case PeerEvent.ConnectionClosed(ConnectionId id, String reason) ->
                     sessions.find(id).ifPresent(session -> onClosed(session, reason, now));
             case PeerEvent.DialFailed(PeerAddress address, String reason) ->
-                    parts.dialling().onFailure(address, reason);
+                    context.dialling().onFailure(address, reason);
             case PeerEvent.TimerFired(PeerTimer timer) -> onTimer(timer, now);
             case PeerEvent.PeersConfigured(List<ConfiguredPeer> peers) -> {
-                parts.dialling().configure(peers);
-                parts.search().begin();
+                context.dialling().configure(peers);
+                context.search().begin();
             }
             case PeerEvent.Announced(ConnectionId from, NodeId member, String address) ->
                     sessions.find(from)
@@ -82,11 +82,11 @@ public final class PeerTable {
                 messages.tellAddresses();
             }
             case PeerEvent.MembersChanged changed -> {
-                parts.admission().setMembers(changed.members());
-                parts.search().membersChanged(changed.members());
+                context.inbound().setMembers(changed.members());
+                context.search().membersChanged(changed.members());
             }
         }
-        return parts.out().end();
+        return context.out().end();
     }
 
     /** Who is at the other end of a ready connection. */
@@ -121,7 +121,7 @@ public final class PeerTable {
 
     /** Peers that have met another process with this node's key lately. */
     public Set<NodeId> twinWitnesses(Instant now) {
-        return parts.twins().witnesses(now);
+        return context.twins().witnesses(now);
     }
 
     /** Where this node is reached from furthest away, if it knows. */
@@ -138,25 +138,25 @@ public final class PeerTable {
     public PeersSnapshot snapshot() {
         return new PeersSnapshot(
                 sessions.ready().stream().map(Session::status).sorted(BY_NODE).toList(),
-                parts.dialling().missing(),
-                parts.tally().counters(),
-                parts.book().size());
+                context.dialling().missing(),
+                context.counts().counters(),
+                context.book().size());
     }
 
     private void onMessage(Session session, Message message, Instant now) {
         if (session.isProven()) {
             messages.onMessage(session, message, now);
         } else {
-            connections.advance(session, message, now);
+            handshakes.advance(session, message, now);
         }
     }
 
     private void onBadLine(Session session, LineFault fault, String detail, Instant now) {
-        parts.out().add(new PeerReport.LineRefused(session.id, session.remote, fault, detail));
+        context.out().add(new PeerReport.LineRefused(session.id, session.remote, fault, detail));
         if (session.isProven()) {
             messages.onBadLine(session, fault, detail, now);
         } else {
-            connections.fail(session, new Refused(PeerMessages.reason(fault), detail), now);
+            handshakes.fail(session, new Refused(PeerMessages.reason(fault), detail), now);
         }
     }
 
@@ -164,7 +164,7 @@ public final class PeerTable {
         if (session.isProven()) {
             readyPeers.onClosed(session, reason, now);
         } else {
-            connections.onClosed(session, reason, now);
+            handshakes.onClosed(session, reason, now);
         }
     }
 
@@ -173,13 +173,13 @@ public final class PeerTable {
             case PeerTimer.HandshakeDeadline(ConnectionId id) ->
                     sessions.find(id)
                             .filter(session -> !session.isProven())
-                            .ifPresent(session -> connections.onDeadline(session, now));
+                            .ifPresent(session -> handshakes.onDeadline(session, now));
             case PeerTimer.PingDue(ConnectionId id) ->
                     sessions.find(id).ifPresent(session -> readyPeers.onPingDue(session, now));
             case PeerTimer.RetirementDeadline(ConnectionId id) ->
                     sessions.find(id).ifPresent(readyPeers::onRetirementDeadline);
-            case PeerTimer.DialDue(PeerAddress address) -> parts.dialling().onDue(address);
-            case PeerTimer.CandidatesDue() -> parts.search().onDue();
+            case PeerTimer.DialDue(PeerAddress address) -> context.dialling().onDue(address);
+            case PeerTimer.CandidatesDue() -> context.search().onDue();
         }
     }
 }

@@ -15,28 +15,28 @@ import java.util.Optional;
  * see one connection for each peer at a time.
  */
 final class ReadyPeers {
-    private final PeerContext parts;
+    private final PeerContext context;
     private final Sessions sessions;
     private final Step<PeerEffect> out;
     private final PeerNames names;
 
-    ReadyPeers(PeerContext parts) {
-        this.parts = parts;
-        this.sessions = parts.sessions();
-        this.out = parts.out();
-        this.names = new PeerNames(parts.dialling());
+    ReadyPeers(PeerContext context) {
+        this.context = context;
+        this.sessions = context.sessions();
+        this.out = context.out();
+        this.names = new PeerNames(context.dialling());
     }
 
     /** Takes a connection whose handshake has just been completed. */
     void add(Session session, Instant now) {
         session.phase = Phase.READY;
         session.readyAt = now;
-        parts.dialling().onReady(session);
+        context.dialling().onReady(session);
         PeerInfo peer = names.describe(session);
         session.peer = Optional.of(peer);
         names.dialAddress(session)
-                .ifPresent(address -> parts.book().onContact(address, session.nodeId(), now));
-        parts.tally().completed();
+                .ifPresent(address -> context.book().onContact(address, session.nodeId(), now));
+        context.counts().completed();
         out.add(new PeerReport.HandshakeCompleted(session.id, peer, session.age(now)));
         session.nodeId()
                 .flatMap(sessions::current)
@@ -76,7 +76,7 @@ final class ReadyPeers {
         if (session.liveness.onInterval()) {
             int missed = session.liveness.missed();
             out.add(new PeerReport.PongMissed(session.id, session.peer.orElseThrow(), missed));
-            if (missed >= parts.settings().pings().maxMissed()) {
+            if (missed >= context.settings().pings().maxMissed()) {
                 close(session, CloseReason.PING_TIMEOUT, missed + " pongs missed", now);
                 return;
             }
@@ -108,11 +108,11 @@ final class ReadyPeers {
     private void armPing(Session session) {
         out.add(
                 new PeerEffect.Arm(
-                        new PeerTimer.PingDue(session.id), parts.settings().pings().interval()));
+                        new PeerTimer.PingDue(session.id), context.settings().pings().interval()));
     }
 
     private void resolve(Session older, Session newer, Instant now) {
-        Verdict verdict = DuplicateConnections.resolve(parts.local().id(), older, newer);
+        Verdict verdict = DuplicateConnections.resolve(context.local().id(), older, newer);
         boolean handover = verdict.kept() == newer;
         if (handover) {
             out.add(new PeerEffect.PeerGone(older.id, older.peer.orElseThrow(), verdict.reason()));
@@ -129,7 +129,7 @@ final class ReadyPeers {
 
     private void endDuplicate(Verdict verdict) {
         Session ended = verdict.ended();
-        parts.tally().duplicate();
+        context.counts().duplicate();
         out.add(
                 new PeerReport.DuplicateResolved(
                         verdict.kept().peer.orElseThrow(), verdict.kept().id, ended.id));
@@ -140,7 +140,7 @@ final class ReadyPeers {
             out.add(
                     new PeerEffect.Arm(
                             new PeerTimer.RetirementDeadline(ended.id),
-                            parts.settings().handshakeTimeout()));
+                            context.settings().handshakeTimeout()));
         }
     }
 
@@ -164,28 +164,28 @@ final class ReadyPeers {
     /** Closes a connection that nobody uses any more. */
     private void discard(Session session, CloseReason reason) {
         sessions.remove(session);
-        parts.tally().closed(reason);
+        context.counts().closed(reason);
         out.add(new PeerEffect.Close(session.id, reason, "another connection of the pair stays"));
     }
 
     private void settle(Session session, CloseReason reason, String detail, Instant now) {
         if (session.phase == Phase.RETIRED) {
-            parts.tally().closed(CloseReason.DUPLICATE);
+            context.counts().closed(CloseReason.DUPLICATE);
             return;
         }
-        parts.tally().closed(reason);
+        context.counts().closed(reason);
         out.add(new PeerEffect.PeerGone(session.id, session.peer.orElseThrow(), reason));
         List<Session> retired = session.nodeId().map(sessions::retired).orElse(List.of());
         if (retired.isEmpty()) {
             reportLost(session, reason, detail);
-            parts.dialling().onLost(session, detail);
+            context.dialling().onLost(session, detail);
         } else {
             use(retired.getFirst(), now);
         }
     }
 
     private void reportLost(Session session, CloseReason reason, String detail) {
-        parts.tally().connectionLost();
+        context.counts().connectionLost();
         out.add(new PeerReport.PeerLost(session.id, session.peer.orElseThrow(), reason, detail));
     }
 }

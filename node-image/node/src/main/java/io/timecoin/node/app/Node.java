@@ -112,11 +112,11 @@ final class Node implements AutoCloseable {
         SocketMetrics.registerLimits(registry, sockets, config.peerSettings());
         RuntimeMetrics runtime = new RuntimeMetrics(registry);
         runtime.watchData(config.dataDir());
-        LoopTimes measured = new LoopTimes(runtime, gateway.inbox(), clock);
+        LoopTimes timed = new LoopTimes(runtime, gateway.inbox(), clock);
         ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
         open.onClose(workers::shutdownNow);
         SignatureVerifier signatures =
-                new ExpectedSignatures(measured.checks(setup.signatures()), workers);
+                new ExpectedSignatures(timed.checks(setup.signatures()), workers);
         NodeCore core =
                 new NodeCore(
                         settings(setup, p2pAddress, clock.now().toEpochMilli()), signatures, chain);
@@ -128,8 +128,8 @@ final class Node implements AutoCloseable {
         metrics.showRebuild(store.rebuiltFor());
         EventLoop loop =
                 new EventLoop(
-                        measured.steps(core(core, metrics)),
-                        measured.writes(writer(config, store)),
+                        timed.steps(core(core, metrics)),
+                        timed.writes(writer(config, store)),
                         new ActPerformer(
                                 new SocketActs(gateway.network()),
                                 new NodeLog(clock::now),

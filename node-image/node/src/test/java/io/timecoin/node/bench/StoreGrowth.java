@@ -156,7 +156,7 @@ public final class StoreGrowth {
         growTo(stored);
         double start = micros();
         growTo(stored + MEASURED);
-        random.longs(MEASURED, 1, stored).forEach(height -> store.block(height).orElseThrow());
+        if (!random.longs(MEASURED, 1, stored).allMatch(height -> store.block(height).isPresent())) { throw new IllegalStateException("a block is missing"); }
         return (micros() - start) / MEASURED;
     }
 

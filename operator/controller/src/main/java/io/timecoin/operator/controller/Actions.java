@@ -20,20 +20,20 @@ record Actions(
         Applier applier,
         MasternodeSets sets,
         Registrations registrations,
-        OperatorContext tools) {
+        OperatorContext operator) {
 
     void act(Action action) throws IncidentException {
         switch (action) {
             case Action.Assign(String masternode, String revision, boolean atOnce) ->
-                    sets.assign(masternode, revision, atOnce, tools.clock().instant());
+                    sets.assign(masternode, revision, atOnce, operator.clock().instant());
             case Action.DeleteStuck(String masternode, String instance) ->
                     applier.deletePod(names().pod(masternode), instance);
             case Action.End(String masternode) -> sets.end(masternode);
             case Action.FinalizeUpgrade(String masternode) -> finalizeUpgrade(masternode);
             case Action.Register(String masternode) ->
-                    registrations.register(masternode, firstReady(), tools.clock());
+                    registrations.register(masternode, firstReady(), operator.clock());
             case Action.Deregister(String masternode) ->
-                    registrations.deregister(masternode, firstReady(), tools.clock());
+                    registrations.deregister(masternode, firstReady(), operator.clock());
             case Action.Remove(String masternode) -> sets.remove(masternode);
         }
     }
@@ -52,7 +52,7 @@ record Actions(
     }
 
     private Optional<NodeAccess> firstReady() {
-        return tools.observer().firstReady(network, cluster);
+        return operator.observer().firstReady(network, cluster);
     }
 
     private void finalizeUpgrade(String masternode) {
@@ -60,7 +60,7 @@ record Actions(
                 cluster.find(Secret.class, names().keySecret(masternode))
                         .flatMap(KeySecret::rpcToken);
         cluster.find(Pod.class, names().pod(masternode))
-                .flatMap(pod -> tools.observer().rpc(network, pod))
-                .ifPresent(rpc -> tools.nodes().finalizeUpgrade(rpc, token));
+                .flatMap(pod -> operator.observer().rpc(network, pod))
+                .ifPresent(rpc -> operator.nodes().finalizeUpgrade(rpc, token));
     }
 }

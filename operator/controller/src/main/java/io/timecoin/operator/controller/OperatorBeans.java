@@ -70,7 +70,7 @@ final class OperatorBeans {
 
     @Produces
     @Singleton
-    OperatorContext tools(KubernetesClient client, OperatorMetrics metrics) {
+    OperatorContext operator(KubernetesClient client, OperatorMetrics metrics) {
         Clock clock = Clock.systemUTC();
         NodeClient nodes = new NodeClient(clock);
         return new OperatorContext(

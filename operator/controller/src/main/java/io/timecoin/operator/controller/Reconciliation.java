@@ -83,19 +83,19 @@ final class Reconciliation {
     private static final Duration AT_ONCE = Duration.ofMillis(50);
 
     private final TimeNetwork network;
-    private final OperatorContext tools;
+    private final OperatorContext operator;
     private final ClusterView cluster;
     private final KubernetesClient client;
     private final Applier applier;
     private final StatusWriter status;
     private final EventWriter events;
 
-    Reconciliation(TimeNetwork network, Context<TimeNetwork> context, OperatorContext tools) {
+    Reconciliation(TimeNetwork network, Context<TimeNetwork> context, OperatorContext operator) {
         this.network = network;
-        this.tools = tools;
+        this.operator = operator;
         this.cluster = new ClusterView(network, context);
         this.client = context.getClient();
-        this.applier = new Applier(client, network, tools.caches().settled());
+        this.applier = new Applier(client, network, operator.caches().settled());
         this.status = new StatusWriter(network, context);
         this.events = new EventWriter(client, network);
     }
@@ -119,12 +119,14 @@ final class Reconciliation {
         }
         KeySecrets keys = new KeySecrets(network, cluster, applier, new SecureRandom());
         NetworkMembers identity =
-                new Identities(network, cluster, applier, keys, tools.caches().geneses()).ensure();
+                new Identities(network, cluster, applier, keys, operator.caches().geneses())
+                        .ensure();
         SupportingObjects supporting =
-                new SupportingObjects(network, cluster, applier, tools.observer().hosts());
+                new SupportingObjects(network, cluster, applier, operator.observer().hosts());
         supporting.apply(identity);
         supporting.applyMonitor(client);
-        Revisions revisions = new Revisions(network, cluster, applier, tools.caches().revisions());
+        Revisions revisions =
+                new Revisions(network, cluster, applier, operator.caches().revisions());
         StorageClasses classes = new StorageClasses(client);
         MasternodeSets sets =
                 new MasternodeSets(
@@ -149,7 +151,7 @@ final class Reconciliation {
         Long generation = network.getMetadata().getGeneration();
         Condition waits =
                 new Finding("Ready", false, "Restoring", work)
-                        .condition(status.stored(), generation, tools.clock().instant());
+                        .condition(status.stored(), generation, operator.clock().instant());
         TimeNetworkStatus next =
                 TimeNetworkStatus.builder()
                         .observedGeneration(generation)
@@ -172,7 +174,7 @@ final class Reconciliation {
         new ScheduledBackups(network, applier)
                 .follow(status.stored(), stable)
                 .ifPresent(findings::add);
-        new ManagedConsole(network, cluster, applier, tools.ownImage())
+        new ManagedConsole(network, cluster, applier, operator.ownImage())
                 .follow(identity.masternodes())
                 .ifPresent(findings::add);
         return findings;
@@ -191,17 +193,17 @@ final class Reconciliation {
                         cluster,
                         client,
                         applier,
-                        tools.caches().attempts(),
-                        tools.caches().leases());
+                        operator.caches().attempts(),
+                        operator.caches().leases());
         Observed observed =
-                tools.observer()
+                operator.observer()
                         .observe(
                                 network,
                                 identity.all(),
                                 registrations.enrolment(),
                                 sets.alike(),
                                 cluster);
-        Instant now = tools.clock().instant();
+        Instant now = operator.clock().instant();
         TimeNetworkStatus previous = status.stored();
         Decision decision = Rollout.decide(decided(identity), observed, previous, now);
         Optional<RepairStatus> repair =
@@ -214,13 +216,13 @@ final class Reconciliation {
         if (!store(decision, hadIncident ? IncidentStatus.stillIn(previous, next) : next, now)) {
             return AT_ONCE;
         }
-        tools.metrics().record(network, previous, decision, now);
+        operator.metrics().record(network, previous, decision, now);
         decision.events().forEach(event -> events.tell(event, now));
         findings.stream()
                 .filter(finding -> NEEDS_A_PERSON.contains(finding.reason()))
                 .filter(finding -> finding.isNewIn(previous))
                 .forEach(finding -> events.tell(finding.reason(), finding.message(), true, now));
-        Actions actions = new Actions(network, cluster, applier, sets, registrations, tools);
+        Actions actions = new Actions(network, cluster, applier, sets, registrations, operator);
         for (Action action : decision.actions()) {
             actions.act(action);
         }
@@ -275,7 +277,7 @@ final class Reconciliation {
         boolean joins = network.getSpec().chain().join() != null;
         if (joins && identity.genesis().isEmpty()) {
             new GenesisOfOthers(network, applier)
-                    .keep(identity.chain(), tools.observer().running(network, cluster));
+                    .keep(identity.chain(), operator.observer().running(network, cluster));
         }
         return identity.genesis()
                 .filter(_ -> joins)
@@ -315,7 +317,7 @@ final class Reconciliation {
     }
 
     private void report(Incident incident) {
-        Instant now = tools.clock().instant();
+        Instant now = operator.clock().instant();
         TimeNetworkStatus next =
                 IncidentStatus.of(
                         status.stored(), incident, network.getMetadata().getGeneration(), now);

@@ -35,16 +35,16 @@ import java.util.stream.Collectors;
         intervalMultiplier = 2,
         maxInterval = 30_000)
 public class TimeNetworkReconciler implements Reconciler<TimeNetwork> {
-    private final OperatorContext tools;
+    private final OperatorContext operator;
 
-    TimeNetworkReconciler(OperatorContext tools) {
-        this.tools = tools;
+    TimeNetworkReconciler(OperatorContext operator) {
+        this.operator = operator;
     }
 
     @Override
     public UpdateControl<TimeNetwork> reconcile(TimeNetwork network, Context<TimeNetwork> context) {
         return UpdateControl.<TimeNetwork>noUpdate()
-                .rescheduleAfter(new Reconciliation(network, context, tools).run());
+                .rescheduleAfter(new Reconciliation(network, context, operator).run());
     }
 
     @Override
