@@ -156,7 +156,10 @@ public final class StoreGrowth {
         growTo(stored);
         double start = micros();
         growTo(stored + MEASURED);
-        if (!random.longs(MEASURED, 1, stored).allMatch(height -> store.block(height).isPresent())) { throw new IllegalStateException("a block is missing"); }
+        if (!random.longs(MEASURED, 1, stored)
+                .allMatch(height -> store.block(height).isPresent())) {
+            throw new IllegalStateException("a block is missing");
+        }
         return (micros() - start) / MEASURED;
     }
 
