@@ -72,12 +72,10 @@ final class ThreeOwners implements AutoCloseable {
     }
 
     private void joinWithTwo(String line, Path file) {
-        joiner.run("join", line, "--masternodes=2", "--network=testnet", "--file=" + file)
-                .succeeded();
-        Eventually.await(
-                "an address for the fees",
-                () -> ADDRESS.matcher(joiner.run("status").output()).find());
-        pay(joiner.run("status").output());
+        pay(
+                joiner.run("join", line, "--masternodes=2", "--network=testnet", "--file=" + file)
+                        .succeeded()
+                        .output());
     }
 
     private void joinWithHost(String line) {

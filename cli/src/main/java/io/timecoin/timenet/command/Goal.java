@@ -74,7 +74,7 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
         if (known || complete) {
             boolean connected =
                     isTrue(status, "Ready") && (!whole || isTrue(status, "HandshakesHealthy"));
-            return connected ? scaled(status) : Optional.empty();
+            return connected ? scaled(desired, status) : Optional.empty();
         }
         if (desired.getSpec().rollout().paused() && status.phase() == Phase.PAUSED) {
             return Optional.of(new Outcome.Held("the rollout is held by spec.rollout.paused"));
@@ -87,7 +87,8 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
         }
         // A network that was taken back still grows and shrinks.
         return failed.filter(rollout ->
-                        rollout.step() != RolloutStep.ROLLED_BACK || scaled(status).isPresent())
+                        rollout.step() != RolloutStep.ROLLED_BACK
+                                || scaled(desired, status).isPresent())
                 .map(_ -> new Outcome.Failed(StatusLines.failure(status)));
     }
 
@@ -103,13 +104,20 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
     }
 
     /** Masternodes that join and leave are waited for, unless a person has to do something first. */
-    private static Optional<Outcome> scaled(TimeNetworkStatus status) {
+    private static Optional<Outcome> scaled(TimeNetwork desired, TimeNetworkStatus status) {
         Optional<Condition> unfinished =
                 condition(status, "Scaled").filter(scaled -> scaled.getStatus().equals("False"));
         if (unfinished.isEmpty()) {
             return Optional.of(new Outcome.Done());
         }
         String reason = unfinished.get().getReason();
+        if (reason.equals("CollateralMissing") && desired.getSpec().chain().join() != null) {
+            // Nobody who joins can have paid before: the address is new.
+            return Optional.of(
+                    new Outcome.Held(
+                            unfinished.get().getMessage()
+                                    + ". Send them there: the masternodes then join by themselves"));
+        }
         return reason.equals("Scaling")
                 ? Optional.empty()
                 : Optional.of(new Outcome.Failed(reason + ": " + unfinished.get().getMessage()));
