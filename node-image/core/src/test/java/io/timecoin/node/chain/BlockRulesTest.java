@@ -143,7 +143,7 @@ class BlockRulesTest {
         assertRefused(
                 withHeader(
                         new BlockHeader(
-                                2,
+                                3,
                                 header.height(),
                                 header.previousHash(),
                                 header.merkleRoot(),

@@ -77,6 +77,7 @@ class RpcServerTest extends ServedNode {
                         "direction":"Outbound","encrypted":true,"connectedSeconds":9.5,"height":0,"version":"1.0.0",\
                         "rttMillis":0.4,"pongs":1,"missedPongs":0}],\
                         "waitingToStop":[{"nodeId":"%2$s","name":"free-0","since":"2026-11-20T10:00:20Z","lacking":1}],\
+                        "rules":{"inForce":1,"known":2,"waitingFor":["%2$s"]},\
                         "join":"time-join:testnet/%3$s/0/%3$s/seed.example:24100"}\
                         """
                                 .formatted(gold, free, hash));
