@@ -224,15 +224,12 @@ public final class Heartbeats {
         int size = members.size();
         List<Member> all = members.members();
         int first = Math.floorMod(ByteBuffer.wrap(heartbeat.bytes().toArray()).getInt(), size);
-        int place = -1;
-        for (int i = 0; i < size; i++) {
-            if (all.get(i).publicKey().equals(witness)) {
-                place = i;
+        for (int i = 0; i < Math.min(size, WITNESSES); i++) {
+            if (all.get((first + i) % size).publicKey().equals(witness)) {
+                return !witness.equals(author);
             }
         }
-        return place >= 0
-                && !witness.equals(author)
-                && Math.floorMod(place - first, size) < WITNESSES;
+        return false;
     }
 
     /** min(3, q − 1): witnesses that verify a heartbeat. */
