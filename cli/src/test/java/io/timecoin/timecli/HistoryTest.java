@@ -142,7 +142,7 @@ class HistoryTest {
     private static PendingSpend spend(
             OwnedKey owner, Hash from, int vout, long value, TxOutput... outputs) {
         return Spending.sign(
-                TimeCliTest.GENESIS.hash(),
+                WithStubNode.GENESIS.hash(),
                 List.of(
                         new Coin(
                                 new OutPoint(from, vout),

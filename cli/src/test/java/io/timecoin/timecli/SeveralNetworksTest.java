@@ -103,7 +103,7 @@ class SeveralNetworksTest {
     private StubNode run(String name) throws IOException {
         Genesis genesis =
                 new Genesis(
-                        name, NetworkType.TESTNET, 2, 1, TimeCliTest.GENESIS.members(), List.of());
+                        name, NetworkType.TESTNET, 2, 1, WithStubNode.GENESIS.members(), List.of());
         StubNode node = new StubNode();
         node.answer(
                 "getgenesis",

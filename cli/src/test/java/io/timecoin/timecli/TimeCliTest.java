@@ -4,85 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.api.ApiMethod;
 import io.timecoin.api.OpenRpc;
-import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TxInput;
-import io.timecoin.node.chain.TxOutput;
-import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Ed25519;
-import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.crypto.PrivateKeyText;
-import io.timecoin.node.masternode.MasternodeTier;
-import io.timecoin.node.masternode.Member;
-import io.timecoin.wallet.PendingSpend;
-import io.timecoin.wallet.WalletFile;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TimeCliTest {
-    private static final String LEGACY =
-            "0100000001000000"
-                    + "01".repeat(32)
-                    + "8a88e3dd7409f195fd52db2d3cba5d72ca6709bf1d94121bf3748801b40f6f5c"
-                    + "260000000000000054494d4530356e4e4e57644b6b65444b62445934725a46376b6547336d6850377677384477"
-                    + "6d80da2c690000000000";
-    private static final String LEGACY_ADDRESS = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
-    static final Genesis GENESIS =
-            new Genesis(
-                    "test",
-                    NetworkType.TESTNET,
-                    2,
-                    1_764_547_200,
-                    Stream.of(1, 2, 3).map(TimeCliTest::member).toList(),
-                    List.of());
-
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final Path folder;
-    private final StubNode node;
-    private final Machine machine;
-
+class TimeCliTest extends WithStubNode {
     TimeCliTest(@TempDir Path folder) throws IOException {
-        this.folder = folder;
-        this.node = new StubNode();
-        this.machine =
-                new Machine(
-                        new Directories(folder.resolve("state"), folder.resolve("data")),
-                        Path.of("java"),
-                        Optional.empty(),
-                        Clock.systemUTC(),
-                        new Terminal(stream(out), stream(err), false));
-        Files.writeString(folder.resolve("cookie"), StubNode.SECRET + "\n");
-        Files.writeString(folder.resolve("passphrase"), "correct horse\n");
-        Files.writeString(folder.resolve("wrong"), "correct horsf\n");
-        Files.writeString(folder.resolve("genesis.json"), GENESIS.toJson());
-        node.answer(
-                "getgenesis",
-                "{\"hash\":\"%s\",\"settings\":%s}".formatted(GENESIS.hash(), GENESIS.toJson()));
-    }
-
-    @AfterEach
-    void close() {
-        node.close();
+        super(folder);
     }
 
     @Test
@@ -211,122 +145,6 @@ class TimeCliTest {
     }
 
     @Test
-    void walletIsMadeWithoutANodeAndShowsItsAddresses() {
-        node.close();
-
-        assertThat(wallet("create", "--genesis", file("genesis.json"))).isZero();
-        String first = out().strip();
-        assertThat(err()).contains("These words bring all coins");
-        assertThat(wallet("new-address")).isZero();
-        assertThat(wallet("addresses")).isZero();
-
-        assertThat(first).startsWith("TIME0");
-        assertThat(out().lines().skip(2)).hasSize(2).first().isEqualTo(first);
-    }
-
-    @Test
-    void keyOfTheOriginalNodeIsTakenIn() throws IOException {
-        Files.write(folder.resolve("time-wallet.dat"), Bytes.fromHex(LEGACY).toArray());
-        wallet("create", "--genesis", file("genesis.json"));
-
-        assertThat(wallet("import", file("time-wallet.dat"))).isZero();
-
-        assertThat(out()).contains(LEGACY_ADDRESS);
-    }
-
-    @Test
-    void keyOfAnotherProgramIsTakenInHoweverItWasSaved() throws IOException {
-        Bytes seed = Bytes.fromHex("01".repeat(32));
-        Files.writeString(
-                folder.resolve("key.pem"),
-                "\uFEFF" + PrivateKeyText.format(seed).replace("\n", "\r\n"),
-                StandardCharsets.UTF_16LE);
-        wallet("create", "--genesis", file("genesis.json"));
-
-        assertThat(wallet("import", file("key.pem"))).isZero();
-
-        assertThat(out()).contains(LEGACY_ADDRESS);
-    }
-
-    @Test
-    void wrongPassphraseIsBadInputAndChangesNothing() throws IOException {
-        wallet("create", "--genesis", file("genesis.json"));
-        byte[] before = Files.readAllBytes(folder.resolve("wallet"));
-
-        int code =
-                TimeCli.run(
-                        machine,
-                        "wallet",
-                        "new-address",
-                        "-w",
-                        file("wallet"),
-                        "--passphrase-file",
-                        file("wrong"));
-
-        assertThat(code).isEqualTo(2);
-        assertThat(err()).contains("the passphrase is wrong");
-        assertThat(Files.readAllBytes(folder.resolve("wallet"))).isEqualTo(before);
-    }
-
-    @Test
-    void walletOfAnotherNetworkIsRefusedBeforeAnythingIsSigned() {
-        wallet("create", "--genesis", file("genesis.json"));
-        Genesis other =
-                new Genesis("other", NetworkType.TESTNET, 2, 1, GENESIS.members(), List.of());
-        node.answer(
-                "getgenesis",
-                "{\"hash\":\"%s\",\"settings\":%s}".formatted(other.hash(), other.toJson()));
-
-        assertThat(send(LEGACY_ADDRESS, "1")).isEqualTo(2);
-
-        assertThat(err()).contains("this wallet belongs to the chain " + GENESIS.hash());
-        assertThat(node.calls()).noneMatch(call -> call.startsWith("sendrawtransaction"));
-    }
-
-    @Test
-    void whatIsNotThereCannotBeSent() {
-        wallet("create", "--genesis", file("genesis.json"));
-        node.answer("listunspent", "[]");
-
-        assertThat(send(LEGACY_ADDRESS, "1")).isEqualTo(2);
-
-        assertThat(err()).contains("0 TIME in 0 coins can be spent now");
-        assertThat(node.calls()).noneMatch(call -> call.startsWith("sendrawtransaction"));
-    }
-
-    @Test
-    void whatIsFinalIsNotPending() throws Exception {
-        wallet("create", "--genesis", file("genesis.json"));
-        try (WalletFile wallet =
-                WalletFile.open(folder.resolve("wallet"), "correct horse".toCharArray())) {
-            wallet.update(content -> content.withPending(spend(1)).withPending(spend(2)));
-        }
-        node.answer("gettransaction", "{\"state\":\"pending\"}");
-        node.answer("gettransaction[\"" + spend(1).txid() + "\"]", "{\"state\":\"final\"}");
-
-        assertThat(wallet("pending", "--rpc-url", node.url(), "--rpc-cookie", file("cookie")))
-                .isZero();
-
-        assertThat(out()).contains(spend(2).txid().toHex()).doesNotContain(spend(1).txid().toHex());
-    }
-
-    @Test
-    void pendingSpendsAreShownWithoutANodeToo() throws Exception {
-        wallet("create", "--genesis", file("genesis.json"));
-        try (WalletFile wallet =
-                WalletFile.open(folder.resolve("wallet"), "correct horse".toCharArray())) {
-            wallet.update(content -> content.withPending(spend(1)));
-        }
-        node.close();
-
-        assertThat(wallet("pending", "--rpc-url", node.url(), "--rpc-cookie", file("cookie")))
-                .isZero();
-
-        assertThat(out()).contains(spend(1).txid().toHex());
-        assertThat(err()).contains("what is final by now may be among it");
-    }
-
-    @Test
     void resultsOfCommandsAreTakenByOthers() throws IOException {
         assertThat(run("get-genesis", "-o", "json")).isZero();
         Files.writeString(folder.resolve("saved.json"), out());
@@ -354,56 +172,5 @@ class TimeCliTest {
         assertThat(err())
                 .contains("other.json is no genesis", "get-genesis")
                 .doesNotContain("\tat ");
-    }
-
-    private static PendingSpend spend(int vout) {
-        TxOutput output = new TxOutput(5, Bytes.utf8(LEGACY_ADDRESS));
-        TxInput input = new TxInput(new OutPoint(Hash.ZERO, vout), Bytes.EMPTY, 0);
-        return new PendingSpend(new Transaction(1, List.of(input), List.of(output), 0, 7), 9);
-    }
-
-    private int send(String address, String amount) {
-        List<String> arguments = new ArrayList<>(List.of("send", address, amount));
-        arguments.addAll(List.of("-w", file("wallet"), "--passphrase-file", file("passphrase")));
-        return run(arguments.toArray(String[]::new));
-    }
-
-    private int wallet(String... arguments) {
-        List<String> all = new ArrayList<>(List.of("wallet"));
-        all.addAll(List.of(arguments));
-        all.addAll(List.of("-w", file("wallet"), "--passphrase-file", file("passphrase")));
-        return TimeCli.run(machine, all.toArray(String[]::new));
-    }
-
-    private int run(String... arguments) {
-        List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--rpc-url", node.url(), "--rpc-cookie", file("cookie")));
-        return TimeCli.run(machine, all.toArray(String[]::new));
-    }
-
-    private String file(String name) {
-        return folder.resolve(name).toString();
-    }
-
-    private String out() {
-        return out.toString(StandardCharsets.UTF_8);
-    }
-
-    private String err() {
-        return err.toString(StandardCharsets.UTF_8);
-    }
-
-    private static PrintStream stream(ByteArrayOutputStream bytes) {
-        return new PrintStream(bytes, true, StandardCharsets.UTF_8);
-    }
-
-    private static Member member(int seed) {
-        byte[] bytes = new byte[Ed25519.SEED_LENGTH];
-        bytes[0] = (byte) seed;
-        return new Member(
-                new Ed25519().signer(Bytes.of(bytes)).publicKey(),
-                MasternodeTier.FREE,
-                LEGACY_ADDRESS,
-                "free-" + seed);
     }
 }

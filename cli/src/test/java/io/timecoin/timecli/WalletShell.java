@@ -29,7 +29,7 @@ final class WalletShell implements AutoCloseable {
         this.folder = folder;
         Files.writeString(folder.resolve("cookie"), StubNode.SECRET);
         Files.writeString(folder.resolve("passphrase"), "correct horse");
-        node.answer("getgenesis", "{\"settings\":%s}".formatted(TimeCliTest.GENESIS.toJson()));
+        node.answer("getgenesis", "{\"settings\":%s}".formatted(WithStubNode.GENESIS.toJson()));
         run("wallet", "create");
         this.address = out.strip();
     }

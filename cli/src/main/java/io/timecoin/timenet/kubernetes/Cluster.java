@@ -27,10 +27,14 @@ public sealed interface Cluster permits CurrentCluster, KindCluster, SourceClust
     String kubectlHint();
 
     /** Whether this command line may install the operator, which changes what all users of the cluster share. */
-    boolean mayInstall();
+    default boolean mayInstall() {
+        return true;
+    }
 
     /** Whether images come from archives of this machine; else the cluster pulls them. */
-    boolean takesArchives();
+    default boolean takesArchives() {
+        return true;
+    }
 
     /** Where it pulls images from that name no registry, where a person said so. */
     default Optional<String> registry() {

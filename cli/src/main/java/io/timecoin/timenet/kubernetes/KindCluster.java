@@ -113,16 +113,6 @@ public record KindCluster(Machine machine, String name, boolean zones) implement
     }
 
     @Override
-    public boolean mayInstall() {
-        return true;
-    }
-
-    @Override
-    public boolean takesArchives() {
-        return true;
-    }
-
-    @Override
     public void load(Path archive) {
         KIND.run("load", "image-archive", archive.toString(), "--name", name);
     }

@@ -64,16 +64,6 @@ public record SourceCluster(Machine machine) implements Cluster {
     }
 
     @Override
-    public boolean mayInstall() {
-        return true;
-    }
-
-    @Override
-    public boolean takesArchives() {
-        return true;
-    }
-
-    @Override
     public void load(Path archive) {
         script("load").run(archive.toString());
     }

@@ -32,43 +32,4 @@ public interface FinalityStore {
 
     /** The number of the set whose locks were taken over last, 0 for that of the genesis. */
     long adopted();
-
-    /** Holds nothing. */
-    FinalityStore EMPTY =
-            new FinalityStore() {
-                @Override
-                public Optional<OutputLock> lock(OutPoint outpoint) {
-                    return Optional.empty();
-                }
-
-                @Override
-                public Optional<FinalityCertificate> certificate(Hash txid) {
-                    return Optional.empty();
-                }
-
-                @Override
-                public List<Transaction> pending(int limit) {
-                    return List.of();
-                }
-
-                @Override
-                public Optional<Transaction> transaction(Hash txid) {
-                    return Optional.empty();
-                }
-
-                @Override
-                public boolean isInBlock(Hash txid) {
-                    return false;
-                }
-
-                @Override
-                public boolean isSpent(OutPoint outpoint) {
-                    return false;
-                }
-
-                @Override
-                public long adopted() {
-                    return 0;
-                }
-            };
 }

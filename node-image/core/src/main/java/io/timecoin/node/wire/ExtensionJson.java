@@ -10,10 +10,12 @@ import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.node.wire.ExtensionMessage.GetBlockProposal;
 import io.timecoin.node.wire.ExtensionMessage.GetCertifiedBlocks;
 import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
+import io.timecoin.node.wire.GenesisMessage.GenesisText;
+import io.timecoin.node.wire.GenesisMessage.GetGenesis;
 import io.timecoin.node.wire.JsonVariants.Variant;
 import java.util.List;
 
-/** {@link ExtensionMessage} in JSON. */
+/** {@link ExtensionMessage} and {@link GenesisMessage} in JSON. */
 final class ExtensionJson {
     private static final JsonType<CertifiedBlockData> CERTIFIED_BLOCK =
             JsonStruct.named(f -> {
@@ -28,6 +30,12 @@ final class ExtensionJson {
 
     static final List<Variant<? extends Message>> KINDS =
             List.of(
+                    JsonVariants.unit(new GetGenesis()),
+                    JsonVariants.value(
+                            GenesisText.class,
+                            list(JsonTypes.text(WireLimits.TEXT), WireLimits.GENESIS_PARTS),
+                            GenesisText::new,
+                            GenesisText::parts),
                     JsonVariants.unit(new GetChainStatus()),
                     JsonVariants.fields(ChainStatus.class, chainStatus()),
                     JsonVariants.fields(GetCertifiedBlocks.class, getCertifiedBlocks()),

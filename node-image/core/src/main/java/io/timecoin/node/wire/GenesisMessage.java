@@ -1,5 +1,6 @@
 package io.timecoin.node.wire;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -21,9 +22,19 @@ public sealed interface GenesisMessage extends Message {
             parts = List.copyOf(parts);
         }
 
-        /** The text in as many parts as it needs. */
-        public static GenesisText of(String settings) {
-            return new GenesisText(TextParts.split(settings));
+        /** The text in as many parts as it needs, none of which ends within a character. */
+        public static GenesisText of(String text) {
+            List<String> parts = new ArrayList<>();
+            int start = 0;
+            while (start < text.length()) {
+                int end = Math.min(start + WireLimits.TEXT, text.length());
+                if (Character.isHighSurrogate(text.charAt(end - 1))) {
+                    end--;
+                }
+                parts.add(text.substring(start, end));
+                start = end;
+            }
+            return new GenesisText(parts);
         }
 
         /** The whole text. */

@@ -41,7 +41,6 @@ public final class MessageCodec {
                                     ConsensusJson.KINDS,
                                     ExtensionJson.KINDS,
                                     FinalityJson.KINDS,
-                                    GenesisTextJson.KINDS,
                                     StopJson.KINDS)
                             .flatMap(List::stream)
                             .toList());

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,18 +61,7 @@ class NodeHeapTest {
     }
 
     private static Map<String, String> environment(String settings) {
-        TimeNetwork network =
-                TimeNetworkCodec.parse(
-                        """
-                        apiVersion: time-coin.io/v1alpha1
-                        kind: TimeNetwork
-                        metadata: {name: testnet, namespace: chain, uid: 1f1e}
-                        spec:
-                          image: time-node:1.0.0
-                          chain: {network: Testnet, blockInterval: 2s}
-                          masternodes: [{name: gold, tier: Gold, %s}, {name: free, tier: Free, replicas: 3}]
-                        """
-                                .formatted(settings));
+        TimeNetwork network = GoldPool.network(settings);
         return requireNonNull(RevisionContent.of(network).pools().get("gold"))
                 .getSpec()
                 .getContainers()

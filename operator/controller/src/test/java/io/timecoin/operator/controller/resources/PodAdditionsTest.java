@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.resources;
 
+import static io.timecoin.operator.controller.resources.GoldPool.network;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,6 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import org.junit.jupiter.api.Test;
 
 /** What people add to the Pods of a pool. */
@@ -90,19 +90,5 @@ class PodAdditionsTest {
 
     private static PodSpec pod(TimeNetwork network) {
         return requireNonNull(RevisionContent.of(network).pools().get("gold")).getSpec();
-    }
-
-    private static TimeNetwork network(String settings) {
-        return TimeNetworkCodec.parse(
-                """
-                apiVersion: time-coin.io/v1alpha1
-                kind: TimeNetwork
-                metadata: {name: testnet, namespace: chain, uid: 1f1e}
-                spec:
-                  image: time-node:1.0.0
-                  chain: {network: Testnet, blockInterval: 2s}
-                  masternodes: [{name: gold, tier: Gold, %s}, {name: free, tier: Free, replicas: 3}]
-                """
-                        .formatted(settings));
     }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
-import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import org.junit.jupiter.api.Test;
 
 /** As whom the Pods run. */
@@ -38,17 +37,6 @@ class PodUserTest {
     }
 
     private static RevisionContent revision(String settings) {
-        return RevisionContent.of(
-                TimeNetworkCodec.parse(
-                        """
-                        apiVersion: time-coin.io/v1alpha1
-                        kind: TimeNetwork
-                        metadata: {name: testnet, namespace: chain, uid: 1f1e}
-                        spec:
-                          image: time-node:1.0.0
-                          chain: {network: Testnet, blockInterval: 2s}
-                          masternodes: [{name: gold, tier: Gold, %s}, {name: free, tier: Free, replicas: 3}]
-                        """
-                                .formatted(settings)));
+        return RevisionContent.of(GoldPool.network(settings));
     }
 }

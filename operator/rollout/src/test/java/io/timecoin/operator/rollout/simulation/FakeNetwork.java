@@ -3,10 +3,7 @@ package io.timecoin.operator.rollout.simulation;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.operator.rollout.Revision;
 import io.timecoin.operator.rollout.network.Enrolment;
-import io.timecoin.operator.rollout.network.Health;
-import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.NodeAnswer;
 import io.timecoin.operator.rollout.network.Observed;
 import io.timecoin.operator.rollout.network.Obstacle;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -363,121 +360,7 @@ public final class FakeNetwork {
     }
 
     private Masternode masternode(FakeNode node) {
-        Optional<Instance> instance =
-                node.stopped
-                        ? Optional.empty()
-                        : Optional.of(
-                                new Instance(
-                                        node.instance(),
-                                        node.running,
-                                        node.startedAt,
-                                        node.restarts));
-        return new Masternode(
-                node.ownName(),
-                node.pool,
-                node.tier,
-                Optional.of(node.assigned).filter(revision -> !revision.isEmpty()),
-                instance,
-                node.container(now),
-                node.isSynced(now),
-                node.zone,
-                health(node),
-                node.alike,
-                node.restartWanted);
-    }
-
-    private Health health(FakeNode node) {
-        if (node.stopped || node.hostBroken) {
-            return new Health.NotRunning();
-        }
-        if (node.isUp(now) && node.behaviour == Behaviour.ANSWERS_SOMETHING_ELSE) {
-            return new Health.Foreign("GET /status answers HTTP 404");
-        }
-        if (!node.isReachable(now) || node.hidden) {
-            return new Health.Unreachable("connection refused");
-        }
-        return new Health.Answered(status(node), now, node.instance());
-    }
-
-    private NodeAnswer status(FakeNode node) {
-        boolean foreign = node.behaviour == Behaviour.WRONG_NETWORK;
-        List<NodeAnswer.Peer> peers = peers(node);
-        return new NodeAnswer(
-                node.behaviour == Behaviour.WRONG_VERSION ? "0.9.9" : node.version,
-                foreign ? "Mainnet" : "Testnet",
-                1,
-                node.nodeId,
-                node.ownName(),
-                node.tier.name(),
-                node.isSynced(now),
-                new NodeAnswer.Payments(
-                        node.behaviour != Behaviour.NEVER_APPROVES, "has lost its store"),
-                seconds(node.upAt),
-                chain(node, foreign),
-                consensus(node),
-                new NodeAnswer.Handshakes(peers.size(), peers.size(), 0, 0, 0),
-                0,
-                peers,
-                node.waitsToStop
-                        ? List.of(new NodeAnswer.WaitingToStop(node.nodeId, 1))
-                        : List.of());
-    }
-
-    private NodeAnswer.Chain chain(FakeNode node, boolean foreign) {
-        List<NodeAnswer.RecentBlock> recent = new ArrayList<>();
-        for (long h = node.height; h >= 0 && h > node.height - 16; h--) {
-            recent.add(new NodeAnswer.RecentBlock(h, "block-" + h, "utxo-" + h));
-        }
-        return new NodeAnswer.Chain(
-                foreign ? "genesis-main" : "genesis",
-                node.height,
-                "block-" + node.height,
-                genesis.plus(interval.multipliedBy(node.height)),
-                node.missedSlots,
-                recent);
-    }
-
-    /** A node knows who signed the blocks that came since its start. */
-    private static long seen(FakeNode self, FakeNode other) {
-        return other.lastSigned > self.heightAtStart ? other.lastSigned : 0;
-    }
-
-    private NodeAnswer.Consensus consensus(FakeNode self) {
-        List<NodeAnswer.MemberActivity> members =
-                nodes.values().stream()
-                        .filter(node -> isMember(node.name))
-                        .map(node ->
-                                new NodeAnswer.MemberActivity(
-                                        node.nodeId, node.ownName(), seen(self, node), null))
-                        .toList();
-        int active =
-                self.canHandshake(now)
-                        ? (int)
-                                nodes.values().stream()
-                                        .filter(node -> isMember(node.name) && node.isSynced(now))
-                                        .count()
-                        : 1;
-        return new NodeAnswer.Consensus(
-                active, members.size(), quorum().votes(), self.height + 1, members);
-    }
-
-    private List<NodeAnswer.Peer> peers(FakeNode self) {
-        if (!self.canHandshake(now)) {
-            return List.of();
-        }
-        return nodes.values().stream()
-                .filter(other -> other != self && other.canHandshake(now))
-                .map(other -> peer(self, other))
-                .toList();
-    }
-
-    private NodeAnswer.Peer peer(FakeNode self, FakeNode other) {
-        Instant since = self.upAt.isAfter(other.upAt) ? self.upAt : other.upAt;
-        return new NodeAnswer.Peer(
-                other.nodeId, other.ownName(), seconds(since), other.height, other.version, 1, 0);
-    }
-
-    private double seconds(Instant since) {
-        return Duration.between(since, now).toMillis() / 1_000.0;
+        return new FakeLook(nodes.values(), members, quorum().votes(), genesis, interval, now)
+                .masternode(node);
     }
 }
