@@ -388,6 +388,7 @@ public final class NodeCore {
         switch (message) {
             case GetChainStatus() -> step.add(new Act.Send(from, chainStatus()));
             case ChainStatus status -> {
+                stopping.toldHeight(from, status.height());
                 sync.keeps(from, status.lowestHeight().orElse(1L));
                 proved(from, status.height(), status.certificate());
             }

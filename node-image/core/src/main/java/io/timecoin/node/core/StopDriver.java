@@ -14,6 +14,8 @@ import io.timecoin.node.stopping.Stopping;
 import io.timecoin.node.stopping.Surroundings;
 import io.timecoin.node.stopping.WaitingMember;
 import io.timecoin.node.wire.Capability;
+import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
+import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.StopMessage;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +79,20 @@ final class StopDriver {
         peers.peer(from)
                 .flatMap(PeerInfo::publicKey)
                 .ifPresent(key -> take(new StopEvent.Received(key, message)));
+    }
+
+    /** A peer has told its height: all that an earlier release can answer. One that has just started signs nothing yet. */
+    void toldHeight(ConnectionId from, long told) {
+        peers.status(from)
+                .filter(status -> !status.peer().hasCapability(Capability.STOPPING))
+                .ifPresent(status -> {
+                    boolean keepsUp =
+                            told >= chain.height()
+                                    && isOver(status.connectedSince(), LINKS_COME_BACK);
+                    status.peer()
+                            .publicKey()
+                            .ifPresent(key -> take(new StopEvent.Probed(key, keepsUp)));
+                });
     }
 
     /** A connection has begun or ended. */
@@ -144,6 +160,7 @@ final class StopDriver {
     private void perform(StopEffect effect) {
         switch (effect) {
             case StopEffect.Send(List<PublicKey> to, StopMessage message) -> send(to, message);
+            case StopEffect.Probe(List<PublicKey> members) -> send(members, new GetChainStatus());
             case StopEffect.Arm(StopTimer timer, Duration after) ->
                     step.add(new NodeEffect.Arm(new NodeTimer.Stopping(timer), after));
             case StopEffect.Wait(int lacking) -> step.add(new NodeReport.WaitsToStop(lacking));
@@ -154,7 +171,7 @@ final class StopDriver {
         }
     }
 
-    private void send(List<PublicKey> to, StopMessage message) {
+    private void send(List<PublicKey> to, Message message) {
         List<ConnectionId> connections =
                 to.stream().flatMap(key -> peers.connection(NodeId.of(key)).stream()).toList();
         if (!connections.isEmpty()) {

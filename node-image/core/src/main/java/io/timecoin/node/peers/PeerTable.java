@@ -94,6 +94,11 @@ public final class PeerTable {
         return sessions.find(connection).flatMap(session -> session.peer);
     }
 
+    /** How a ready connection fares. */
+    public Optional<PeerStatus> status(ConnectionId connection) {
+        return sessions.find(connection).filter(Session::isProven).map(Session::status);
+    }
+
     /** The ready connection of a node. */
     public Optional<ConnectionId> connection(NodeId node) {
         return sessions.current(node).map(session -> session.id);

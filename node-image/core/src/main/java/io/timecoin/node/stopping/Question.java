@@ -19,7 +19,7 @@ final class Question {
     private final int needed;
     private final int voters;
     private final SortedSet<PublicKey> open;
-    private final SortedSet<PublicKey> staying;
+    private final SortedSet<PublicKey> staying = new TreeSet<>();
     private final SortedSet<PublicKey> gone = new TreeSet<>();
     private int agreed;
 
@@ -33,9 +33,8 @@ final class Question {
         this.number = number;
         this.needed = needed;
         this.open = new TreeSet<>(around.asked());
-        // An earlier release never asks and is never asked: who is connected counts, and has no
-        // yes.
-        this.staying = new TreeSet<>(around.unaware());
+        open.addAll(around.unaware());
+        // An earlier release never asks, so it needs no yes and has none.
         this.voters = around.members().size() - around.unaware().size();
         this.agreed = ownYes ? 1 : 0;
     }

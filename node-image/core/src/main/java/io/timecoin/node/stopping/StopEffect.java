@@ -31,4 +31,11 @@ public sealed interface StopEffect {
 
     /** Stop: nothing may be sent after what was sent before this. */
     record Stop(StopReason reason) implements StopEffect {}
+
+    /** Ask masternodes that do not know the question how far their chains go, and give {@link StopEvent.Probed}. */
+    record Probe(List<PublicKey> members) implements StopEffect {
+        public Probe {
+            members = List.copyOf(members);
+        }
+    }
 }

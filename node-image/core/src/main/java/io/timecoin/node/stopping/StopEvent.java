@@ -28,4 +28,7 @@ public sealed interface StopEvent {
 
     /** A timer that was armed has fired. */
     record TimerFired(StopTimer timer) implements StopEvent {}
+
+    /** A masternode that does not know the question has told how far its chain goes. */
+    record Probed(PublicKey member, boolean keepsUp) implements StopEvent {}
 }

@@ -84,6 +84,8 @@ public final class Stopping {
             case StopEvent.Told(Duration grace) -> told(grace, around);
             case StopEvent.Received(PublicKey from, StopMessage message) ->
                     received(from, message, around);
+            case StopEvent.Probed(PublicKey member, boolean keepsUp) ->
+                    received(member, new StopAnswer(asked, false, keepsUp, List.of()), around);
             case StopEvent.Disconnected(PublicKey peer) -> {
                 waiting.remove(peer);
                 question.ifPresent(open -> open.addGone(List.of(peer)));
@@ -129,6 +131,9 @@ public final class Stopping {
         int needed = needed(around);
         question = Optional.of(new Question(asked, needed, around, ownYes));
         send(around, new AskToStop(asked, needed, ownWait.map(WaitingMember::lacking).orElse(0)));
+        if (!around.unaware().isEmpty()) {
+            step.add(new StopEffect.Probe(List.copyOf(around.unaware())));
+        }
         arm(new StopTimer.QuestionEnds(), QUESTION);
         decide(around);
     }

@@ -66,6 +66,12 @@ class ScenarioTest {
         run(Scenario.MASTERNODES_COME_AND_GO, seed);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1_200_019, 1_200_180, 1_200_231})
+    void anEarlierReleaseThatFetchesBlocksOrIsCutOffDoesNotCountAsStaying(long seed) {
+        run(Scenario.STOPS_AND_FAULTS, seed);
+    }
+
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {

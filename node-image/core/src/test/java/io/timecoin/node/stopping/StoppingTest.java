@@ -183,16 +183,21 @@ class StoppingTest {
         assertThat(sent(effects)).first().isEqualTo(new AskToStop(2, staying, 0));
     }
 
-    @Test
-    void thoseOfAnEarlierReleaseCountAsTheyAreSeen() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void thoseOfAnEarlierReleaseCountIfTheyKeepUp(boolean keepsUp) {
         settle(4);
         SortedSet<PublicKey> aware = new TreeSet<>(List.of(key(1)));
         SortedSet<PublicKey> unaware = new TreeSet<>(List.of(key(2), key(3)));
         Surroundings mixed = new Surroundings(set(4), true, true, aware, unaware, SOON);
-        stopping.step(new StopEvent.Told(GRACE), mixed, NOW);
+        assertThat(stopping.step(new StopEvent.Told(GRACE), mixed, NOW))
+                .contains(new StopEffect.Probe(List.copyOf(unaware)));
+        stopping.step(received(1, yes()), mixed, NOW);
+        stopping.step(new StopEvent.Probed(key(2), true), mixed, NOW);
 
-        assertThat(stopping.step(received(1, yes()), mixed, NOW))
-                .contains(new StopEffect.Stop(StopReason.SPARED));
+        assertThat(stopping.step(new StopEvent.Probed(key(3), keepsUp), mixed, NOW))
+                .contains(
+                        keepsUp ? new StopEffect.Stop(StopReason.SPARED) : new StopEffect.Wait(1));
     }
 
     @Test

@@ -197,7 +197,7 @@ final class StoppingWorld {
             case StopEffect.Send(List<PublicKey> to, StopMessage intended) ->
                     mistake.insteadOf(intended).ifPresent(message -> send(node, to, message));
             case StopEffect.Arm(StopTimer timer, Duration after) -> arm(node, timer, after);
-            case StopEffect.Wait _ -> {}
+            case StopEffect.Wait _, StopEffect.Probe _ -> {}
             case StopEffect.Stop _ -> {
                 end(node, false);
                 check(node);
