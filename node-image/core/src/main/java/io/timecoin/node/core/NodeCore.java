@@ -5,7 +5,6 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.CertifiedBlock;
 import io.timecoin.node.consensus.ConsensusEvent;
-import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
@@ -23,10 +22,6 @@ import io.timecoin.node.wire.BlockMessage.BlockResponse;
 import io.timecoin.node.wire.ConnectionMessage;
 import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ExtensionMessage;
-import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
-import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
-import io.timecoin.node.wire.ExtensionMessage.GetCertifiedBlocks;
-import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.GenesisMessage;
 import io.timecoin.node.wire.MasternodeMessage;
@@ -72,6 +67,7 @@ public final class NodeCore {
     private final SyncDriver sync;
     private final PeerHeights peerHeights;
     private final StopDriver stopping;
+    private final ChainMessages chainMessages;
     private final StatusView statusView;
     private final GenesisMessage.GenesisText genesisText;
     private MemberSet membersSeen;
@@ -129,6 +125,17 @@ public final class NodeCore {
         ReadinessView readiness =
                 new ReadinessView(own, chain, peers, passing, driver, sync, finality);
         stopping = new StopDriver(settings, chain, peers, readiness, step);
+        chainMessages =
+                new ChainMessages(
+                        chain,
+                        peers,
+                        consensusPeers,
+                        consensus,
+                        driver,
+                        sync,
+                        stopping,
+                        responder,
+                        step);
         HeartbeatStatus heard = new HeartbeatStatus(heartbeats, activity);
         statusView = new StatusView(settings, chain, peers, driver, heard, readiness, stopping);
     }
@@ -294,8 +301,9 @@ public final class NodeCore {
         switch (message) {
             case ConsensusMessage.ConsensusQuery query ->
                     step.add(new Act.Send(from, responder.answer(query)));
-            case ConsensusMessage consensusMessage -> receivedConsensus(from, consensusMessage);
-            case ExtensionMessage extension -> receivedExtension(from, extension);
+            case ConsensusMessage consensusMessage ->
+                    chainMessages.received(from, consensusMessage);
+            case ExtensionMessage extension -> chainMessages.received(from, extension);
             case BlockResponse(Block block) ->
                     driver.received(block.height(), new ConsensusEvent.BlockFetched(block));
             case BlockMessage question ->
@@ -352,73 +360,5 @@ public final class NodeCore {
 
     private void answer(ConnectionId to, Optional<? extends Message> answer) {
         answer.ifPresent(message -> step.add(new Act.Send(to, message)));
-    }
-
-    private void receivedConsensus(ConnectionId from, ConsensusMessage message) {
-        if (!consensusPeers.speaksConsensus(from)) {
-            return;
-        }
-        switch (message) {
-            case ConsensusMessage.BlockProposal proposal ->
-                    receivedOfMember(from, proposal, proposal.block().height());
-            case ConsensusMessage.BlockVote vote -> receivedOfMember(from, vote, vote.height());
-            case ConsensusMessage.BlockCommit commit -> receivedCertificate(from, commit);
-            case ConsensusMessage.ConsensusQuery _, ConsensusMessage.ConsensusQueryResponse _ -> {}
-        }
-    }
-
-    /** Members send what they sign themselves: nobody else can fill the buffers of proposals and votes. */
-    private void receivedOfMember(ConnectionId from, ConsensusMessage message, long height) {
-        if (peers.peer(from).filter(this::isMember).isPresent()) {
-            consensus.received(from, message, height);
-        } else {
-            step.add(
-                    new NodeReport.MessageRefused(
-                            from, message.name() + " of a peer that is no masternode"));
-        }
-    }
-
-    /** A certificate decides a height that this node is in, and proves that its sender has the block. */
-    private void receivedCertificate(ConnectionId from, ConsensusMessage.BlockCommit commit) {
-        consensus.received(from, commit, commit.height());
-        proved(from, commit.height(), Optional.of(commit));
-    }
-
-    private void receivedExtension(ConnectionId from, ExtensionMessage message) {
-        switch (message) {
-            case GetChainStatus() -> step.add(new Act.Send(from, chainStatus()));
-            case ChainStatus status -> {
-                stopping.toldHeight(from, status.height());
-                sync.keeps(from, status.lowestHeight().orElse(1L));
-                proved(from, status.height(), status.certificate());
-            }
-            case GetCertifiedBlocks(long start, long end) ->
-                    answer(from, responder.certifiedBlocks(start, end));
-            case ExtensionMessage.CertifiedBlocks(List<CertifiedBlockData> blocks) ->
-                    sync.received(from, blocks);
-            case ExtensionMessage.GetBlockProposal(long height, var block) ->
-                    answer(from, driver.block(height, block).map(BlockResponse::new));
-        }
-    }
-
-    private ChainStatus chainStatus() {
-        return new ChainStatus(
-                chain.height(),
-                chain.head().hash(),
-                chain.block(chain.height())
-                        .filter(block -> block.height() > 0)
-                        .map(block -> ConsensusWire.toWire(block.certificate())),
-                Optional.of(chain.lowest()).filter(lowest -> lowest > 1));
-    }
-
-    private void proved(
-            ConnectionId from, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
-        Optional<String> fault = sync.faultOfHeight(height, certificate);
-        if (fault.isPresent()) {
-            step.add(new NodeReport.MessageRefused(from, fault.get()));
-            return;
-        }
-        peers.learnedHeight(from, height);
-        sync.proved(from, height);
     }
 }

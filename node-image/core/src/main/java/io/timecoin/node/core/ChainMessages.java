@@ -1,0 +1,101 @@
+package io.timecoin.node.core;
+
+import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.PeerInfo;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.BlockMessage.BlockResponse;
+import io.timecoin.node.wire.ConsensusMessage;
+import io.timecoin.node.wire.ExtensionMessage;
+import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
+import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
+import io.timecoin.node.wire.ExtensionMessage.GetCertifiedBlocks;
+import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
+import io.timecoin.node.wire.Message;
+import java.util.List;
+import java.util.Optional;
+
+/** Brings what peers say about blocks to consensus and to the fetching of blocks, and answers their questions. */
+record ChainMessages(
+        LocalChain chain,
+        PeerTable peers,
+        ConsensusPeers consensusPeers,
+        ConsensusRouter consensus,
+        HeightDriver driver,
+        SyncDriver sync,
+        StopDriver stopping,
+        QueryResponder responder,
+        Step<NodeEffect> step) {
+    void received(ConnectionId from, ConsensusMessage message) {
+        if (!consensusPeers.speaksConsensus(from)) {
+            return;
+        }
+        switch (message) {
+            case ConsensusMessage.BlockProposal proposal ->
+                    receivedOfMember(from, proposal, proposal.block().height());
+            case ConsensusMessage.BlockVote vote -> receivedOfMember(from, vote, vote.height());
+            case ConsensusMessage.BlockCommit commit -> receivedCertificate(from, commit);
+            case ConsensusMessage.ConsensusQuery _, ConsensusMessage.ConsensusQueryResponse _ -> {}
+        }
+    }
+
+    /** Members send what they sign themselves: nobody else can fill the buffers of proposals and votes. */
+    private void receivedOfMember(ConnectionId from, ConsensusMessage message, long height) {
+        if (peers.peer(from).flatMap(PeerInfo::publicKey).filter(chain::isVoter).isPresent()) {
+            consensus.received(from, message, height);
+        } else {
+            step.add(
+                    new NodeReport.MessageRefused(
+                            from, message.name() + " of a peer that is no masternode"));
+        }
+    }
+
+    /** A certificate decides a height that this node is in, and proves that its sender has the block. */
+    private void receivedCertificate(ConnectionId from, ConsensusMessage.BlockCommit commit) {
+        consensus.received(from, commit, commit.height());
+        proved(from, commit.height(), Optional.of(commit));
+    }
+
+    void received(ConnectionId from, ExtensionMessage message) {
+        switch (message) {
+            case GetChainStatus() -> step.add(new Act.Send(from, chainStatus()));
+            case ChainStatus status -> {
+                stopping.toldHeight(from, status.height());
+                sync.keeps(from, status.lowestHeight().orElse(1L));
+                proved(from, status.height(), status.certificate());
+            }
+            case GetCertifiedBlocks(long start, long end) ->
+                    answer(from, responder.certifiedBlocks(start, end));
+            case ExtensionMessage.CertifiedBlocks(List<CertifiedBlockData> blocks) ->
+                    sync.received(from, blocks);
+            case ExtensionMessage.GetBlockProposal(long height, var block) ->
+                    answer(from, driver.block(height, block).map(BlockResponse::new));
+        }
+    }
+
+    private ChainStatus chainStatus() {
+        return new ChainStatus(
+                chain.height(),
+                chain.head().hash(),
+                chain.block(chain.height())
+                        .filter(block -> block.height() > 0)
+                        .map(block -> ConsensusWire.toWire(block.certificate())),
+                Optional.of(chain.lowest()).filter(lowest -> lowest > 1));
+    }
+
+    private void proved(
+            ConnectionId from, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
+        Optional<String> fault = sync.faultOfHeight(height, certificate);
+        if (fault.isPresent()) {
+            step.add(new NodeReport.MessageRefused(from, fault.get()));
+            return;
+        }
+        peers.learnedHeight(from, height);
+        sync.proved(from, height);
+    }
+
+    private void answer(ConnectionId to, Optional<? extends Message> answer) {
+        answer.ifPresent(message -> step.add(new Act.Send(to, message)));
+    }
+}
