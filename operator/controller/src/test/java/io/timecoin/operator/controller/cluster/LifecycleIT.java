@@ -40,7 +40,7 @@ class LifecycleIT {
                             "testnet-silver-0",
                             "testnet-free-0");
             assertThat(cluster.all(Pod.class)).hasSize(4);
-            assertThat(cluster.eventReasons()).contains("RolloutStarted", "RolloutComplete");
+            cluster.awaitEvents("RolloutStarted", "RolloutComplete");
         }
     }
 

@@ -46,7 +46,7 @@ class RolloutIT {
             assertThat(status.history().getFirst().waves()).isEqualTo(4);
             assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
             assertThat(images(cluster)).containsOnly("time-node:1.1.0");
-            assertThat(cluster.eventReasons()).contains("WaveStarted", "WavePassed");
+            cluster.awaitEvents("WaveStarted", "WavePassed");
         }
     }
 
@@ -75,7 +75,7 @@ class RolloutIT {
 
             assertThat(status.version()).isEqualTo("1.0.0");
             assertThat(images(cluster)).containsOnly("time-node:1.0.0");
-            assertThat(cluster.eventReasons()).contains("RolloutFailed", "RolledBack");
+            cluster.awaitEvents("RolloutFailed", "RolledBack");
         }
     }
 
@@ -153,7 +153,7 @@ class RolloutIT {
             cluster.await(
                     "rolled back",
                     now -> now.failedRevision() != null && now.phase() == Phase.RUNNING);
-            assertThat(cluster.eventReasons()).contains("NotAMasternode", "RolledBack");
+            cluster.awaitEvents("NotAMasternode", "RolledBack");
         }
     }
 

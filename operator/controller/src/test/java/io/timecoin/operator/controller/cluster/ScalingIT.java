@@ -60,7 +60,7 @@ class ScalingIT {
             cluster.awaitTrue("a budget for the quorum of 4", () -> leastPods(cluster) == 3);
             cluster.awaitTrue("peers of 4", () -> !peers(cluster).contains("gold-2"));
             assertThat(names(cluster, Secret.class)).isEqualTo(keys);
-            assertThat(cluster.eventReasons()).contains("MasternodeJoined", "MasternodeLeft");
+            cluster.awaitEvents("MasternodeJoined", "MasternodeLeft");
         }
     }
 

@@ -65,7 +65,7 @@ class StorageIT {
                     .contains(
                             "data-testnet-gold-0-0 has 1Gi, wants 2Gi: storage class fixed does not let volumes grow",
                             "allowVolumeExpansion");
-            cluster.awaitTrue("told", () -> cluster.eventReasons().contains("VolumeGrowthRefused"));
+            cluster.awaitEvents("VolumeGrowthRefused");
             assertThat(size(cluster, "data-testnet-gold-0-0")).isEqualTo("1Gi");
         }
     }

@@ -289,6 +289,11 @@ final class TestCluster implements AutoCloseable {
         return status;
     }
 
+    /** The operator stores a status first, and tells of it a moment later. */
+    void awaitEvents(String... reasons) {
+        awaitTrue("told " + List.of(reasons), () -> eventReasons().containsAll(List.of(reasons)));
+    }
+
     void awaitTrue(String what, BooleanSupplier condition) {
         await(what, _ -> condition.getAsBoolean());
     }
