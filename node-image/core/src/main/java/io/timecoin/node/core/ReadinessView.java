@@ -45,6 +45,11 @@ final class ReadinessView {
         return driver.isHalted();
     }
 
+    /** Until then a node that has started cannot know whether it is behind. */
+    boolean hasHeardQuorum() {
+        return sync.hasHeardQuorum();
+    }
+
     Readiness at(Instant now) {
         return halted().or(() -> keyUsedTwice(now))
                 .or(() -> alone(now))

@@ -135,7 +135,7 @@ final class StopDriver {
             SortedSet<PublicKey> group = peer.hasCapability(Capability.STOPPING) ? asked : unaware;
             peer.publicKey().filter(chain.members()::contains).ifPresent(key -> group.add(key));
         }
-        boolean takesPart = noticePart();
+        boolean takesPart = noticePart() && readiness.hasHeardQuorum();
         return new Surroundings(
                 chain.members(),
                 takesPart,

@@ -72,6 +72,12 @@ class ScenarioTest {
         run(Scenario.STOPS_AND_FAULTS, seed);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = 1_300_644)
+    void whoHasNotHeardHowFarTheChainGoesDoesNotSayThatItStays(long seed) {
+        run(Scenario.STOPS_AND_FAULTS, seed);
+    }
+
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {
