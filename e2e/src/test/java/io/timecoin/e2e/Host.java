@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -90,8 +91,15 @@ final class Host implements AutoCloseable {
 
     private boolean isUp() {
         assertThat(machine.isAlive()).as("%s runs; see its log", name).isTrue();
-        return machine.children().findAny().isPresent()
+        return systemd().isPresent()
                 && answers("systemctl", "is-active", "--quiet", "sysinit.target");
+    }
+
+    /** Other children come and go before it. */
+    private Optional<ProcessHandle> systemd() {
+        return machine.children()
+                .filter(child -> child.info().command().orElse("").endsWith("/systemd"))
+                .findAny();
     }
 
     private boolean answers(String... command) {
@@ -122,7 +130,7 @@ final class Host implements AutoCloseable {
     }
 
     private ProcessBuilder inside(String... command) {
-        long systemd = machine.children().findAny().orElseThrow().pid();
+        long systemd = systemd().orElseThrow().pid();
         List<String> all =
                 new ArrayList<>(
                         List.of(
