@@ -26,9 +26,7 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
         SeparateMachine apart =
                 new SeparateMachine(
                         new Machine(
-                                new Directories(
-                                        folder.resolve("state/timenet"),
-                                        folder.resolve("data/timenet")),
+                                new Directories(folder.resolve("state"), folder.resolve("data")),
                                 machine.java(),
                                 machine.checkout(),
                                 machine.clock(),
