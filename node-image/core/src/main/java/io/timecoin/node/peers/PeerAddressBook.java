@@ -50,7 +50,7 @@ final class PeerAddressBook {
         entries.put(address, new Entry(address, Optional.empty(), Optional.empty(), 0));
     }
 
-    /** A masternode has signed that it is there, and so no longer where it was. It is tried as if it had never failed. */
+    /** A masternode has signed that it is there. The address replaces its others, and has no failures. */
     void onAnnounced(PeerAddress address, NodeId member) {
         Optional<NodeId> id = Optional.of(member);
         Optional<Entry> before = Optional.ofNullable(entries.remove(address));

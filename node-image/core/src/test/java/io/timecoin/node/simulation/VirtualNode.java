@@ -153,7 +153,7 @@ final class VirtualNode {
         ruleSettings = settings;
     }
 
-    /** It is reached there from now on, and no longer where it was; its platform tells it so. */
+    /** It is reached at this address alone; its platform tells it so. */
     void moveTo(PeerAddress next) {
         address = next;
         take(
