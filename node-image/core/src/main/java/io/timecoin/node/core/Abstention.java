@@ -66,8 +66,8 @@ final class Abstention {
     }
 
     private boolean hasSignedLately() {
-        return chain.recent().stream()
-                .flatMap(block -> block.certificate().signatures().stream())
+        return chain.recentCertificates().stream()
+                .flatMap(certificate -> certificate.signatures().stream())
                 .map(CommitSignature::voter)
                 .anyMatch(key::equals);
     }

@@ -37,6 +37,9 @@ import java.util.function.Predicate;
 
 /** The chain as this node holds it: its head, what may follow it, and what committing a block means. */
 final class LocalChain implements BlockSource {
+    /** Blocks in memory: the head, and the one that its votes build upon. A full one takes some 12 MB. */
+    private static final int WHOLE_BLOCKS = 2;
+
     private final Genesis genesis;
     private final Optional<Checkpoint> trusted;
     private final Hash chainId;
@@ -49,6 +52,9 @@ final class LocalChain implements BlockSource {
 
     /** The highest blocks, newest first. They are served from here until the store has written them. */
     private final Deque<CertifiedBlock> recent = new ArrayDeque<>();
+
+    /** Of the highest blocks, newest first. */
+    private final Deque<CommitCertificate> certificates = new ArrayDeque<>();
 
     private final List<Block> committed = new ArrayList<>();
     private ChainState head;
@@ -80,7 +86,7 @@ final class LocalChain implements BlockSource {
         this.decidedBy = membership.set();
         long lowest = Math.max(0, head.height() - NodeStatus.Chain.RECENT + 1);
         for (long height = lowest; height <= head.height(); height++) {
-            stored.block(height).ifPresent(recent::addFirst);
+            stored.block(height).ifPresent(this::remember);
         }
     }
 
@@ -149,8 +155,8 @@ final class LocalChain implements BlockSource {
                 .map(CertifiedBlock::certificate);
     }
 
-    List<CertifiedBlock> recent() {
-        return List.copyOf(recent);
+    List<CommitCertificate> recentCertificates() {
+        return List.copyOf(certificates);
     }
 
     /** Hash of the block under one that is there. */
@@ -250,8 +256,8 @@ final class LocalChain implements BlockSource {
 
     /** Keeps a certificate of the head that has more signatures than the one before. */
     void growCertificate(CommitCertificate certificate) {
-        CertifiedBlock newest = recent.removeFirst();
-        recent.addFirst(new CertifiedBlock(newest.block(), certificate));
+        certificates.removeFirst();
+        remember(new CertifiedBlock(recent.removeFirst().block(), certificate));
         step.add(new Write.ReplaceCertificate(certificate));
     }
 
@@ -286,8 +292,12 @@ final class LocalChain implements BlockSource {
 
     private void remember(CertifiedBlock certified) {
         recent.addFirst(certified);
-        if (recent.size() > NodeStatus.Chain.RECENT) {
+        if (recent.size() > WHOLE_BLOCKS) {
             recent.removeLast();
+        }
+        certificates.addFirst(certified.certificate());
+        if (certificates.size() > NodeStatus.Chain.RECENT) {
+            certificates.removeLast();
         }
     }
 }

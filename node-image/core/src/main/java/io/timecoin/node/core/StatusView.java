@@ -1,6 +1,7 @@
 package io.timecoin.node.core;
 
 import io.timecoin.node.consensus.CertifiedBlock;
+import io.timecoin.node.consensus.CommitCertificate;
 import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.consensus.ConsensusView;
 import io.timecoin.node.crypto.NodeId;
@@ -86,7 +87,7 @@ final class StatusView {
     private NodeStatus.Entrance entrance() {
         long height = chain.height() - chain.height() % LANDMARKS;
         if (landmark.isEmpty() || landmark.get().height() != height) {
-            landmark = chain.block(height).map(StatusView::recent);
+            landmark = chain.block(height).map(CertifiedBlock::certificate).map(StatusView::recent);
         }
         return new NodeStatus.Entrance(
                 landmark.map(NodeStatus.RecentBlock::height).orElse(chain.height()),
@@ -117,12 +118,11 @@ final class StatusView {
                 chain.head().hash().toHex(),
                 Instant.ofEpochSecond(chain.head().timestamp()),
                 driver.missedSlots().count(),
-                chain.recent().stream().map(StatusView::recent).toList());
+                chain.recentCertificates().stream().map(StatusView::recent).toList());
     }
 
-    private static NodeStatus.RecentBlock recent(CertifiedBlock block) {
-        return new NodeStatus.RecentBlock(
-                block.height(), block.block().hash().toHex(), block.certificate().utxo().toHex());
+    private static NodeStatus.RecentBlock recent(CommitCertificate of) {
+        return new NodeStatus.RecentBlock(of.height(), of.block().toHex(), of.utxo().toHex());
     }
 
     private NodeStatus.Consensus consensusStatus(Instant now) {

@@ -1,6 +1,7 @@
 package io.timecoin.node.simulation;
 
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.consensus.CertifiedBlock;
 import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.core.Act;
 import io.timecoin.node.core.NodeCore;
@@ -131,6 +132,10 @@ final class VirtualNode {
 
     NodeStatus status() {
         return core.orElseThrow().status(clock());
+    }
+
+    Optional<CertifiedBlock> block(long height) {
+        return core.orElseThrow().block(height);
     }
 
     /** Its clock is wrong by so much. */
