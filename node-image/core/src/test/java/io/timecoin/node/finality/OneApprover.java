@@ -13,7 +13,6 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.crypto.StubSignatures;
@@ -44,7 +43,8 @@ final class OneApprover {
             Utxo.of(new OutPoint(Sha256.hash(Bytes.utf8("coin")), 0), new TxOutput(COIN, script()));
     private final List<Integer> sizes = new ArrayList<>(List.of(4));
     final Finality finality =
-            new Finality(new Chain(), rules, Optional.of(signers.getFirst()), new EmptyStore());
+            new Finality(
+                    new Chain(), rules, Optional.of(signers.getFirst()), new MemoryFinalityStore());
 
     private long blockBytes = BlockRules.MAX_BLOCK_BYTES;
 
@@ -180,43 +180,6 @@ final class OneApprover {
         @Override
         public boolean mayApprove() {
             return true;
-        }
-    }
-
-    private static final class EmptyStore implements FinalityStore {
-        @Override
-        public Optional<OutputLock> lock(OutPoint outpoint) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<FinalityCertificate> certificate(Hash txid) {
-            return Optional.empty();
-        }
-
-        @Override
-        public List<Transaction> pending(int limit) {
-            return List.of();
-        }
-
-        @Override
-        public Optional<Transaction> transaction(Hash txid) {
-            return Optional.empty();
-        }
-
-        @Override
-        public boolean isInBlock(Hash txid) {
-            return false;
-        }
-
-        @Override
-        public boolean isSpent(OutPoint outpoint) {
-            return false;
-        }
-
-        @Override
-        public long adopted() {
-            return 0;
         }
     }
 }

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** One masternode: its state machine while its process runs, its disk always. */
 final class SimulatedApprover implements FinalityChain {
@@ -28,13 +27,9 @@ final class SimulatedApprover implements FinalityChain {
     private final Signer signer;
     private final FinalityDefect defect;
     private final Map<OutPoint, Utxo> unspent;
-    private final Map<OutPoint, OutputLock> locks = new TreeMap<>();
-    private final Map<Hash, Transaction> pending = new TreeMap<>();
-    private final Map<Hash, FinalityCertificate> certificates = new TreeMap<>();
+    private final MemoryFinalityStore disk = new MemoryFinalityStore();
     private final Set<FinalityTimer> armed = EnumSet.noneOf(FinalityTimer.class);
-    private final Set<Hash> inBlocks = new TreeSet<>();
-    private final Set<OutPoint> spent = new TreeSet<>();
-    private long adopted;
+
     private int height;
     private int silentBelow;
     private boolean wasMember;
@@ -81,22 +76,20 @@ final class SimulatedApprover implements FinalityChain {
     void loseStore(boolean keepsLocks, int known) {
         crash();
         if (!keepsLocks) {
-            locks.clear();
-            pending.clear();
+            disk.forgetLocks();
         }
-        certificates.clear();
-        inBlocks.clear();
-        spent.clear();
+        disk.certificates().clear();
+        disk.forgetBlocks();
         unspent.clear();
         unspent.putAll(world.genesis());
-        adopted = 0;
+        disk.adopt(0);
         height = 0;
         silentBelow = known;
     }
 
     /** The number of the set up to which it has taken locks over. */
     long adopted() {
-        return adopted;
+        return disk.adopted();
     }
 
     boolean wasMember() {
@@ -105,8 +98,7 @@ final class SimulatedApprover implements FinalityChain {
 
     void restartIfDown() {
         if (finality.isEmpty()) {
-            finality =
-                    Optional.of(new Finality(this, world.rules(), Optional.of(signer), new Disk()));
+            finality = Optional.of(new Finality(this, world.rules(), Optional.of(signer), disk));
             take(new FinalityEvent.Started());
         }
     }
@@ -131,7 +123,7 @@ final class SimulatedApprover implements FinalityChain {
     /** Reports that make a quorum of a set with the own one, where that is to be had. */
     private int neededBeside(long set) {
         MemberSet members = setOf(set).orElseThrow();
-        return members.quorum() - (set == adopted && members.contains(key()) ? 1 : 0);
+        return members.quorum() - (set == adopted() && members.contains(key()) ? 1 : 0);
     }
 
     void fire(Random random) {
@@ -163,7 +155,7 @@ final class SimulatedApprover implements FinalityChain {
     }
 
     private List<Transaction> certifiedBefore() {
-        return certificates.values().stream()
+        return disk.certificates().values().stream()
                 .filter(certificate -> certificate.set() < set())
                 .flatMap(certificate -> world.transaction(certificate.txid()).stream())
                 .filter(transaction -> unspent.keySet().containsAll(transaction.spends()))
@@ -180,7 +172,7 @@ final class SimulatedApprover implements FinalityChain {
         return lacking.isEmpty()
                 || defect == FinalityDefect.UNCERTIFIED_SPENDS
                 || (defect == FinalityDefect.OLD_CERTIFICATES
-                        && certificates.keySet().containsAll(lacking));
+                        && disk.certificates().keySet().containsAll(lacking));
     }
 
     private void askEveryone(Hash txid) {
@@ -202,21 +194,15 @@ final class SimulatedApprover implements FinalityChain {
         world.block(height)
                 .ifPresent(block -> {
                     height++;
+                    disk.commit(block);
                     for (Transaction transaction : block.transactions()) {
-                        pending.remove(transaction.txid());
-                        inBlocks.add(transaction.txid());
-                        for (OutPoint spend : transaction.spends()) {
-                            unspent.remove(spend);
-                            spent.add(spend);
-                            Optional.ofNullable(locks.remove(spend))
-                                    .ifPresent(lock -> pending.remove(lock.txid()));
-                        }
+                        transaction.spends().forEach(unspent::remove);
                         Utxo.createdBy(transaction)
                                 .forEach(utxo -> unspent.put(utxo.outpoint(), utxo));
                     }
                     wasMember |= members().contains(key());
                     take(new FinalityEvent.Committed(block));
-                    if (defect == FinalityDefect.LOCKS_NOT_TAKEN_OVER && adopted < set()) {
+                    if (defect == FinalityDefect.LOCKS_NOT_TAKEN_OVER && adopted() < set()) {
                         approveAtOnce();
                     }
                 });
@@ -225,7 +211,7 @@ final class SimulatedApprover implements FinalityChain {
     /** The disk says that the locks of the set before have been taken over, and they have not. */
     private void approveAtOnce() {
         boolean runs = finality.isPresent();
-        adopted = set();
+        disk.adopt(set());
         crash();
         if (runs) {
             restartIfDown();
@@ -258,17 +244,13 @@ final class SimulatedApprover implements FinalityChain {
     private void store(FinalityEffect effect) {
         if (effect instanceof FinalityEffect.Lock(Transaction transaction, long lockedAt)
                 && defect != FinalityDefect.LOCKS_NOT_PERSISTED) {
-            transaction
-                    .spends()
-                    .forEach(spend ->
-                            locks.put(spend, new OutputLock(transaction.txid(), lockedAt)));
-            pending.put(transaction.txid(), transaction);
+            disk.keepLocks(transaction, lockedAt);
         } else if (effect instanceof FinalityEffect.Contest(OutPoint outpoint, long lockedAt)) {
-            locks.put(outpoint, OutputLock.contested(outpoint, lockedAt));
+            disk.contest(outpoint, lockedAt);
         } else if (effect instanceof FinalityEffect.Adopted(long set)) {
-            adopted = set;
+            disk.adopt(set);
         } else if (effect instanceof FinalityEffect.Keep(FinalityCertificate certificate)) {
-            certificates.put(certificate.txid(), certificate);
+            disk.certificates().put(certificate.txid(), certificate);
         }
     }
 
@@ -345,42 +327,5 @@ final class SimulatedApprover implements FinalityChain {
     @Override
     public boolean mayApprove() {
         return height >= silentBelow;
-    }
-
-    private final class Disk implements FinalityStore {
-        @Override
-        public Optional<OutputLock> lock(OutPoint outpoint) {
-            return Optional.ofNullable(locks.get(outpoint));
-        }
-
-        @Override
-        public Optional<FinalityCertificate> certificate(Hash txid) {
-            return Optional.ofNullable(certificates.get(txid));
-        }
-
-        @Override
-        public List<Transaction> pending(int limit) {
-            return pending.values().stream().limit(limit).toList();
-        }
-
-        @Override
-        public Optional<Transaction> transaction(Hash txid) {
-            return Optional.ofNullable(pending.get(txid));
-        }
-
-        @Override
-        public boolean isInBlock(Hash txid) {
-            return inBlocks.contains(txid);
-        }
-
-        @Override
-        public boolean isSpent(OutPoint outpoint) {
-            return spent.contains(outpoint);
-        }
-
-        @Override
-        public long adopted() {
-            return adopted;
-        }
     }
 }

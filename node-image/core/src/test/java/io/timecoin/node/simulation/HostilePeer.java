@@ -36,10 +36,6 @@ final class HostilePeer implements Observer {
         return List.copyOf(answers);
     }
 
-    void forgetAnswers() {
-        answers.clear();
-    }
-
     @Override
     public void performed(VirtualNode node, NodeEffect effect) {
         if (node == victim && effect instanceof Act.Send(List<ConnectionId> to, Message message)) {

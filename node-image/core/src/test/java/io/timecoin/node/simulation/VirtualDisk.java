@@ -1,6 +1,5 @@
 package io.timecoin.node.simulation;
 
-import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
@@ -19,7 +18,7 @@ import io.timecoin.node.core.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.FinalityCertificate;
-import io.timecoin.node.finality.FinalityStore;
+import io.timecoin.node.finality.MemoryFinalityStore;
 import io.timecoin.node.finality.OutputLock;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.sync.BlockSource;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** What a node has stored: it survives a crash, and nothing else does. A batch is written as a whole or not at all. */
 final class VirtualDisk {
@@ -36,14 +34,11 @@ final class VirtualDisk {
     private Optional<Bytes> record = Optional.empty();
     private final Genesis genesis;
     private Optional<Bytes> recordBefore = Optional.empty();
-    private final Set<Hash> transactions = new TreeSet<>();
+
     private final Map<OutPoint, Utxo> unspent = new TreeMap<>();
-    private final Map<OutPoint, OutputLock> locks = new TreeMap<>();
-    private final Map<Hash, Transaction> pending = new TreeMap<>();
-    private final Map<Hash, FinalityCertificate> finality = new TreeMap<>();
+    private final MemoryFinalityStore payments = new MemoryFinalityStore();
     private long lowest = 1;
-    private final Set<OutPoint> spent = new TreeSet<>();
-    private long adopted;
+
     private long rebuiltFor;
     private long missedSlots;
     private ChainState head;
@@ -58,9 +53,8 @@ final class VirtualDisk {
     void forgetBlocks() {
         blocks.clear();
         unspent.clear();
-        transactions.clear();
+        payments.forgetBlocks();
         lowest = 1;
-        spent.clear();
         head = ChainState.genesis(genesis);
         membership = Membership.genesis(genesis.memberSet());
         apply(genesis.changes());
@@ -84,7 +78,7 @@ final class VirtualDisk {
         blocks.putAll(other.blocks);
         unspent.clear();
         unspent.putAll(other.unspent);
-        transactions.addAll(other.transactions);
+        transactions().addAll(other.transactions());
         lowest = other.lowest;
         membership = other.membership;
         head = other.head;
@@ -116,24 +110,19 @@ final class VirtualDisk {
                 blocks.put(block.height(), block);
                 head = after;
                 apply(changes);
-                forgetSpent(block.block());
+                payments.commit(block.block());
             }
             case Write.KeepOld(CertifiedBlock block) -> {
                 blocks.put(block.height(), block);
                 lowest = block.height();
             }
-            case Write.Lock(Transaction transaction, long lockedAt) -> {
-                Hash txid = transaction.txid();
-                transaction
-                        .spends()
-                        .forEach(spend -> locks.put(spend, new OutputLock(txid, lockedAt)));
-                pending.put(txid, transaction);
-            }
+            case Write.Lock(Transaction transaction, long lockedAt) ->
+                    payments.keepLocks(transaction, lockedAt);
             case Write.Contest(OutPoint outpoint, long lockedAt) ->
-                    locks.put(outpoint, OutputLock.contested(outpoint, lockedAt));
-            case Write.Adopted(long set) -> adopted = set;
+                    payments.contest(outpoint, lockedAt);
+            case Write.Adopted(long set) -> payments.adopt(set);
             case Write.KeepCertificate(FinalityCertificate certificate) ->
-                    finality.put(certificate.txid(), certificate);
+                    payments.certificates().put(certificate.txid(), certificate);
             case Write.Rebuild(long height) -> rebuiltFor = height;
             case Write.CountMissedSlots(long count) -> missedSlots = count;
             // Nothing that a node does follows from it.
@@ -190,12 +179,12 @@ final class VirtualDisk {
                 missedSlots,
                 new StoredBlocks(),
                 outpoint -> Optional.ofNullable(unspent.get(outpoint)),
-                new StoredFinality());
+                payments);
     }
 
     /** For which transaction an output is locked. */
     Optional<OutputLock> lock(OutPoint outpoint) {
-        return Optional.ofNullable(locks.get(outpoint));
+        return payments.lock(outpoint);
     }
 
     /** Whether the output is there to be spent. */
@@ -205,33 +194,19 @@ final class VirtualDisk {
 
     /** The transactions of all blocks. */
     Set<Hash> transactions() {
-        return transactions;
+        return payments.inBlocks();
     }
 
     /** The transactions of which there is a certificate. */
     Set<Hash> certified() {
-        return finality.keySet();
+        return payments.certificates().keySet();
     }
 
     private void apply(List<UtxoChange> changes) {
         for (UtxoChange change : changes) {
             switch (change) {
                 case UtxoChange.Created(Utxo utxo) -> unspent.put(utxo.outpoint(), utxo);
-                case UtxoChange.Spent(Utxo utxo) -> {
-                    unspent.remove(utxo.outpoint());
-                    spent.add(utxo.outpoint());
-                }
-            }
-        }
-    }
-
-    private void forgetSpent(Block block) {
-        for (Transaction transaction : block.transactions()) {
-            pending.remove(transaction.txid());
-            transactions.add(transaction.txid());
-            for (OutPoint outpoint : transaction.spends()) {
-                Optional.ofNullable(locks.remove(outpoint))
-                        .ifPresent(lock -> pending.remove(lock.txid()));
+                case UtxoChange.Spent(Utxo utxo) -> unspent.remove(utxo.outpoint());
             }
         }
     }
@@ -245,43 +220,6 @@ final class VirtualDisk {
         @Override
         public long lowest() {
             return lowest;
-        }
-    }
-
-    private final class StoredFinality implements FinalityStore {
-        @Override
-        public Optional<OutputLock> lock(OutPoint outpoint) {
-            return VirtualDisk.this.lock(outpoint);
-        }
-
-        @Override
-        public Optional<FinalityCertificate> certificate(Hash txid) {
-            return Optional.ofNullable(finality.get(txid));
-        }
-
-        @Override
-        public List<Transaction> pending(int limit) {
-            return pending.values().stream().limit(limit).toList();
-        }
-
-        @Override
-        public Optional<Transaction> transaction(Hash txid) {
-            return Optional.ofNullable(pending.get(txid));
-        }
-
-        @Override
-        public boolean isInBlock(Hash txid) {
-            return transactions.contains(txid);
-        }
-
-        @Override
-        public boolean isSpent(OutPoint outpoint) {
-            return spent.contains(outpoint);
-        }
-
-        @Override
-        public long adopted() {
-            return adopted;
         }
     }
 

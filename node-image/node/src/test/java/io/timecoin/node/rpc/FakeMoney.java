@@ -22,7 +22,7 @@ import io.timecoin.node.finality.FinalityChain;
 import io.timecoin.node.finality.FinalityEffect;
 import io.timecoin.node.finality.FinalityEvent;
 import io.timecoin.node.finality.FinalityStore;
-import io.timecoin.node.finality.OutputLock;
+import io.timecoin.node.finality.MemoryFinalityStore;
 import io.timecoin.node.finality.SubmissionOutcome;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.store.LedgerIndex;
@@ -38,7 +38,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One owner with one output, that of the first coinbase, and a real pool that follows the real rules. */
-final class FakeMoney implements LedgerIndex, FinalityChain, FinalityStore {
+final class FakeMoney implements LedgerIndex, FinalityChain {
     /** The address of the key whose seed is 32 times 01. */
     static final String OWNER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
 
@@ -58,7 +58,13 @@ final class FakeMoney implements LedgerIndex, FinalityChain, FinalityStore {
                     new TransactionRules(
                             NetworkType.TESTNET, FakeNode.GENESIS.block().hash(), new Ed25519()),
                     Optional.empty(),
-                    this);
+                    stored());
+
+    private FinalityStore stored() {
+        MemoryFinalityStore store = new MemoryFinalityStore();
+        store.certificates().put(COIN.txid(), certificate(COIN.txid()).orElseThrow());
+        return store;
+    }
 
     private static Utxo owned(OutPoint outpoint, long value) {
         return Utxo.of(outpoint, new TxOutput(value, Bytes.utf8(OWNER)));
@@ -185,26 +191,6 @@ final class FakeMoney implements LedgerIndex, FinalityChain, FinalityStore {
     }
 
     @Override
-    public Optional<Transaction> transaction(Hash txid) {
-        return Optional.empty();
-    }
-
-    @Override
-    public boolean isInBlock(Hash txid) {
-        return false;
-    }
-
-    @Override
-    public boolean isSpent(OutPoint outpoint) {
-        return false;
-    }
-
-    @Override
-    public long adopted() {
-        return 0;
-    }
-
-    @Override
     public Optional<MemberSet> setOf(long number) {
         return number == 0 ? Optional.of(members()) : Optional.empty();
     }
@@ -222,15 +208,5 @@ final class FakeMoney implements LedgerIndex, FinalityChain, FinalityStore {
     @Override
     public boolean mayApprove() {
         return false;
-    }
-
-    @Override
-    public Optional<OutputLock> lock(OutPoint outpoint) {
-        return Optional.empty();
-    }
-
-    @Override
-    public List<Transaction> pending(int limit) {
-        return List.of();
     }
 }
