@@ -6,6 +6,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.peers.PeerInfo;
 import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.Message;
@@ -13,7 +14,6 @@ import io.timecoin.node.wire.PassOn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * What a masternode signs reaches also those that have no connection with it (protocol.md, Connections): whoever lacks one
@@ -53,7 +52,7 @@ final class PassingOn {
     private final Step<NodeEffect> step;
     private final SortedMap<ConnectionId, SortedSet<PublicKey>> wanted = new TreeMap<>();
     private final SortedMap<ConnectionId, SortedSet<PublicKey>> asked = new TreeMap<>();
-    private final Map<Signature, Instant> passed = new LinkedHashMap<>();
+    private final Map<Signature, Instant> passed = new BoundedMap<>(REMEMBERED);
     private final SortedMap<PublicKey, Instant> heard = new TreeMap<>();
     private Instant nextLook = Instant.MIN;
 
@@ -72,13 +71,20 @@ final class PassingOn {
 
     /** A peer says whom it lacks. */
     void received(ConnectionId from, PassOn message) {
-        wanted.put(from, new TreeSet<>(message.authors()));
+        if (message.authors().isEmpty()) {
+            wanted.remove(from);
+        } else {
+            wanted.put(from, new TreeSet<>(message.authors()));
+        }
     }
 
     /** Brings a message whose signature was checked to those who lack its author. */
     void pass(ConnectionId from, PublicKey author, Signature signature, Message message) {
         if (!peers.peer(from).flatMap(PeerInfo::publicKey).equals(Optional.of(author))) {
             heard.put(author, step.now());
+        }
+        if (wanted.isEmpty()) {
+            return;
         }
         List<ConnectionId> to =
                 wanted.entrySet().stream()
@@ -95,9 +101,7 @@ final class PassingOn {
         Instant last = passed.remove(signature);
         boolean isDue = last == null || !step.now().isBefore(last.plus(REPETITION));
         passed.put(signature, isDue ? step.now() : last);
-        if (passed.size() > REMEMBERED) {
-            passed.remove(passed.keySet().iterator().next());
-        }
+
         return isDue;
     }
 
@@ -116,7 +120,7 @@ final class PassingOn {
         }
         boolean isFirst = nextLook.equals(Instant.MIN);
         nextLook = step.now().plus(LOOK);
-        heard.keySet().retainAll(keys());
+        heard.keySet().removeIf(key -> !chain.members().contains(key));
         if (!isFirst) {
             ask();
         }
@@ -141,12 +145,6 @@ final class PassingOn {
         }
         asked.clear();
         asked.putAll(now);
-    }
-
-    private Set<PublicKey> keys() {
-        return chain.members().members().stream()
-                .map(Member::publicKey)
-                .collect(Collectors.toSet());
     }
 
     private List<PublicKey> lacking() {

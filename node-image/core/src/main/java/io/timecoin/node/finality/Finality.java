@@ -23,11 +23,12 @@ import io.timecoin.node.finality.pool.PendingTransaction;
 import io.timecoin.node.finality.pool.Pool;
 import io.timecoin.node.finality.pool.PoolAdmission;
 import io.timecoin.node.finality.pool.PoolView;
-import io.timecoin.node.finality.pool.RecentIds;
+import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -45,13 +46,16 @@ public final class Finality {
     /** What is in no block is looked at so often. */
     private static final Duration RESEND_EVERY = Duration.ofSeconds(2);
 
+    /** Transactions of about three full blocks: what is still said about them needs no answer. */
+    private static final int RECENT = 40_000;
+
     private final FinalityChain chain;
     private final TransactionRules rules;
     private final Optional<Signer> own;
     private final FinalityStore stored;
     private final Pool pool = new Pool();
     private final EarlyApprovals early = new EarlyApprovals();
-    private final RecentIds confirmed = new RecentIds();
+    private final Set<Hash> confirmed = Collections.newSetFromMap(new BoundedMap<>(RECENT));
     private final Set<Hash> orphans = new LinkedHashSet<>();
     private final Step<FinalityEffect> step = new Step<>();
     private final Locks locks;

@@ -3,6 +3,7 @@ package io.timecoin.node.sync;
 import io.timecoin.node.consensus.CertifiedBlock;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.sync.SyncEffect.Arm;
 import io.timecoin.node.sync.SyncEffect.AskBlocks;
 import io.timecoin.node.sync.SyncEffect.AskStatus;
@@ -41,6 +42,9 @@ import java.util.function.Function;
  * <p>Every change ends in {@link #advance}, which looks at the state and does what can be done next.
  */
 public final class BlockSync {
+    /** Peers whose faults wait for their return: more than a node has connections. */
+    private static final int REMEMBERED = 256;
+
     private final SyncSettings settings;
     private int quorum;
     private boolean ownMember;
@@ -48,7 +52,7 @@ public final class BlockSync {
     private final Backfill backfill;
     private final NavigableMap<ConnectionId, SyncPeer> peers = new TreeMap<>();
     private final NavigableMap<Long, Fetched> fetched = new TreeMap<>();
-    private final FaultMemory faults = new FaultMemory();
+    private final Map<NodeId, Integer> faults = new BoundedMap<>(REMEMBERED);
     private long head;
     private long proven;
     private long answers;
@@ -88,7 +92,7 @@ public final class BlockSync {
 
     /** A peer that serves certified blocks completed its handshake. */
     public List<SyncEffect> peerReady(ConnectionId peer, NodeId node, boolean member) {
-        peers.put(peer, SyncPeer.connected(node, member, faults.of(node)));
+        peers.put(peer, SyncPeer.connected(node, member, faults.getOrDefault(node, 0)));
         backfill.peerReady(peer);
         return List.of(new AskStatus(peer));
     }
@@ -110,7 +114,10 @@ public final class BlockSync {
         List<SyncEffect> effects = new ArrayList<>();
         SyncPeer gone = peers.remove(peer);
         if (gone != null) {
-            faults.remember(gone.node(), gone.faults());
+            faults.remove(gone.node());
+            if (gone.faults() > 0) {
+                faults.put(gone.node(), gone.faults());
+            }
             backfill.peerGone(peer);
             advance(effects);
         }

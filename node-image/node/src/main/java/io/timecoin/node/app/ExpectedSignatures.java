@@ -4,9 +4,9 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
-import java.util.LinkedHashMap;
+import io.timecoin.node.step.BoundedMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,8 +22,7 @@ final class ExpectedSignatures implements SignatureVerifier {
     private final SignatureVerifier verifier;
     private final Executor workers;
 
-    /** Oldest first. */
-    private final SequencedMap<Asked, Check> expected = new LinkedHashMap<>();
+    private final Map<Asked, Check> expected = new BoundedMap<>(MOST);
 
     /**
      * Nothing is expected yet.
@@ -81,11 +80,7 @@ final class ExpectedSignatures implements SignatureVerifier {
 
     /** False for one that is expected already. */
     private synchronized boolean remember(Check check) {
-        boolean isNew = expected.putIfAbsent(check.asked, check) == null;
-        if (expected.size() > MOST) {
-            expected.pollFirstEntry();
-        }
-        return isNew;
+        return expected.putIfAbsent(check.asked, check) == null;
     }
 
     private synchronized Optional<Check> find(Asked asked) {

@@ -1,9 +1,10 @@
 package io.timecoin.node.rpc;
 
 import io.timecoin.node.rpc.jsonrpc.JsonRpc.CallBudget;
+import io.timecoin.node.step.BoundedMap;
 import java.net.InetAddress;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /** How many calls a client address makes in a second: a token bucket for each, filled to two seconds' worth. */
@@ -18,7 +19,7 @@ final class CallLimit {
     private final LongSupplier nanoTime;
 
     /** By the time of their last call. */
-    private final SequencedMap<InetAddress, Bucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<InetAddress, Bucket> buckets = new BoundedMap<>(MAX_CLIENTS);
 
     /** @param nanoTime a clock that never goes back */
     CallLimit(int callsPerSecond, LongSupplier nanoTime) {
@@ -36,14 +37,12 @@ final class CallLimit {
     private synchronized boolean take(InetAddress client, int calls) {
         long now = nanoTime.getAsLong();
         double full = (double) BURST_SECONDS * callsPerSecond;
-        Bucket before = buckets.getOrDefault(client, new Bucket(full, now));
+        Bucket before = Objects.requireNonNullElse(buckets.remove(client), new Bucket(full, now));
         double filled = (double) (now - before.at()) / NANOS_PER_SECOND * (double) callsPerSecond;
         double tokens = Math.min(full, before.tokens() + filled);
         boolean enough = tokens >= (double) calls;
         buckets.put(client, new Bucket(enough ? tokens - (double) calls : tokens, now));
-        if (buckets.size() > MAX_CLIENTS) {
-            buckets.pollFirstEntry();
-        }
+
         return enough;
     }
 }

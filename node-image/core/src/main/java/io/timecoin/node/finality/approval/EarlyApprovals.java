@@ -3,8 +3,8 @@ package io.timecoin.node.finality.approval;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.FinalityEffect;
+import io.timecoin.node.step.BoundedMap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +20,8 @@ public final class EarlyApprovals {
     private final Map<PublicKey, Map<Hash, ApprovalBatch.Entry>> byVoter = new TreeMap<>();
 
     public void keep(Hash txid, ApprovalBatch.Entry approval) {
-        Map<Hash, ApprovalBatch.Entry> kept =
-                byVoter.computeIfAbsent(approval.batch().voter(), _ -> new LinkedHashMap<>());
-        kept.put(txid, approval);
-        if (kept.size() > PER_VOTER) {
-            kept.remove(kept.keySet().iterator().next());
-        }
+        byVoter.computeIfAbsent(approval.batch().voter(), _ -> new BoundedMap<>(PER_VOTER))
+                .put(txid, approval);
     }
 
     /** Who approves the transaction, as far as is known. */

@@ -6,8 +6,8 @@ import io.timecoin.node.finality.FinalityCertificate;
 import io.timecoin.node.finality.FinalityStore;
 import io.timecoin.node.finality.pool.PendingTransaction;
 import io.timecoin.node.finality.pool.Pool;
-import io.timecoin.node.finality.pool.RecentIds;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,9 +15,9 @@ import java.util.TreeMap;
 public final class LockedTransactions {
     private final FinalityStore stored;
     private final Pool pool;
-    private final RecentIds confirmed;
+    private final Set<Hash> confirmed;
 
-    public LockedTransactions(FinalityStore stored, Pool pool, RecentIds confirmed) {
+    public LockedTransactions(FinalityStore stored, Pool pool, Set<Hash> confirmed) {
         this.stored = stored;
         this.pool = pool;
         this.confirmed = confirmed;

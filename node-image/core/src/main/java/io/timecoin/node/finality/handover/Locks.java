@@ -4,7 +4,7 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.FinalityStore;
 import io.timecoin.node.finality.OutputLock;
-import java.util.LinkedHashMap;
+import io.timecoin.node.step.BoundedMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ public final class Locks {
     private static final int IN_MEMORY = 50_000;
 
     private final FinalityStore stored;
-    private final Map<OutPoint, OutputLock> newest = new LinkedHashMap<>();
+    private final Map<OutPoint, OutputLock> newest = new BoundedMap<>(IN_MEMORY);
 
     public Locks(FinalityStore stored) {
         this.stored = stored;
@@ -25,7 +25,7 @@ public final class Locks {
     }
 
     public void add(OutPoint outpoint, Hash txid, long lockedAt) {
-        add(outpoint, new OutputLock(txid, lockedAt));
+        newest.put(outpoint, new OutputLock(txid, lockedAt));
     }
 
     /** A block has spent it: the store forgets its lock too. */
@@ -35,13 +35,6 @@ public final class Locks {
 
     /** No transaction may have the output. */
     void contest(OutPoint outpoint, long lockedAt) {
-        add(outpoint, OutputLock.contested(outpoint, lockedAt));
-    }
-
-    private void add(OutPoint outpoint, OutputLock lock) {
-        newest.put(outpoint, lock);
-        if (newest.size() > IN_MEMORY) {
-            newest.remove(newest.keySet().iterator().next());
-        }
+        newest.put(outpoint, OutputLock.contested(outpoint, lockedAt));
     }
 }
