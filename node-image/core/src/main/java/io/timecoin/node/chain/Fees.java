@@ -1,11 +1,11 @@
 package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 
 /**
  * What a transaction must pay (consensus.md, Membership, protocol.md, Transactions). Amounts are units of 10^-8 TIME.
@@ -52,9 +52,10 @@ public final class Fees {
     }
 
     /** The sum of unsigned amounts; nothing where it does not fit into 63 bits. */
-    static OptionalLong sum(Collection<Long> amounts) {
+    static <T> OptionalLong sum(List<T> outputs, ToLongFunction<T> value) {
         long sum = 0;
-        for (long amount : amounts) {
+        for (T output : outputs) {
+            long amount = value.applyAsLong(output);
             sum += amount;
             if (amount < 0 || sum < 0) {
                 return OptionalLong.empty();

@@ -5,7 +5,6 @@ import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.MembershipRecord;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,12 +20,8 @@ record MembershipRules(NetworkType network, AdmissionRule admission) {
 
     /** Whether each record of the transaction is signed by the masternode that it is about. */
     boolean areSigned(Transaction transaction, Hash chainId, SignatureVerifier verifier) {
-        List<MembershipRecord> records =
-                transaction.outputs().stream()
-                        .flatMap(output ->
-                                MembershipRecord.parse(output.scriptPubkey(), network).stream())
-                        .toList();
-        return records.stream()
+        return transaction.outputs().stream()
+                .flatMap(output -> MembershipRecord.parse(output.scriptPubkey(), network).stream())
                 .allMatch(record ->
                         verifier.isTrustworthy(record.key())
                                 && verifier.verify(

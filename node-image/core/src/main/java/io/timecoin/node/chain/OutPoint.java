@@ -1,7 +1,6 @@
 package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Hash;
-import java.util.Comparator;
 
 /**
  * One output of a transaction (protocol.md, Types).
@@ -9,9 +8,6 @@ import java.util.Comparator;
  * @param vout index of the output, unsigned 32 bits
  */
 public record OutPoint(Hash txid, int vout) implements Comparable<OutPoint> {
-    private static final Comparator<OutPoint> ORDER =
-            Comparator.comparing(OutPoint::txid)
-                    .thenComparing(OutPoint::vout, Integer::compareUnsigned);
 
     /**
      * Reads what {@link #toString} writes.
@@ -28,7 +24,8 @@ public record OutPoint(Hash txid, int vout) implements Comparable<OutPoint> {
 
     @Override
     public int compareTo(OutPoint other) {
-        return ORDER.compare(this, other);
+        int byTransaction = txid.compareTo(other.txid);
+        return byTransaction == 0 ? Integer.compareUnsigned(vout, other.vout) : byTransaction;
     }
 
     /** The form in which people and the RPC name it. */

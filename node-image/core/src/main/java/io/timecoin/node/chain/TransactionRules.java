@@ -113,7 +113,7 @@ public record TransactionRules(
         return faultOfAmounts(transaction, spent)
                 .or(() -> faultOfOwners(transaction, spent))
                 .<TransactionVerdict>map(invalid -> invalid)
-                .orElseGet(() -> new Valid(spent, sumOf(spent) - sumOf(transaction)));
+                .orElseGet(() -> new Valid(spent, feeOf(transaction, spent)));
     }
 
     private static Optional<Invalid> faultOfParts(Transaction transaction) {
@@ -163,15 +163,15 @@ public record TransactionRules(
     }
 
     private Optional<Invalid> faultOfReceivers(Transaction transaction) {
-        return transaction.outputs().stream()
-                .map(TxOutput::scriptPubkey)
-                .filter(script -> OutputOwner.of(script, network).isEmpty())
-                .findFirst()
-                .flatMap(script ->
-                        invalid(
-                                Violation.UNKNOWN_RECEIVER,
-                                "an output goes to 0x%s, which is no address of the %s"
-                                        .formatted(script.toHex(), network.wireName())));
+        for (TxOutput output : transaction.outputs()) {
+            if (OutputOwner.of(output.scriptPubkey(), network).isEmpty()) {
+                return invalid(
+                        Violation.UNKNOWN_RECEIVER,
+                        "an output goes to 0x%s, which is no address of the %s"
+                                .formatted(output.scriptPubkey().toHex(), network.wireName()));
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Invalid> faultOfMembership(Transaction transaction) {
@@ -186,20 +186,18 @@ public record TransactionRules(
     }
 
     private Optional<Invalid> faultOfAmounts(Transaction transaction, List<Utxo> spent) {
-        OptionalLong in = Fees.sum(spent.stream().map(Utxo::value).toList());
-        OptionalLong out = Fees.sum(transaction.outputs().stream().map(TxOutput::value).toList());
+        OptionalLong in = Fees.sum(spent, Utxo::value);
+        OptionalLong out = Fees.sum(transaction.outputs(), TxOutput::value);
         if (in.isEmpty() || out.isEmpty()) {
             return invalid(Violation.SUM_TOO_LARGE, "the amounts exceed what can be counted");
         }
-        Optional<TxOutput> dust =
-                transaction.outputs().stream()
-                        .filter(output -> Fees.isDust(output.value()))
-                        .findFirst();
-        if (dust.isPresent()) {
-            return invalid(
-                    Violation.DUST_OUTPUT,
-                    "an output pays %d units, and the least is %d"
-                            .formatted(dust.get().value(), Fees.DUST));
+        for (TxOutput output : transaction.outputs()) {
+            if (Fees.isDust(output.value())) {
+                return invalid(
+                        Violation.DUST_OUTPUT,
+                        "an output pays %d units, and the least is %d"
+                                .formatted(output.value(), Fees.DUST));
+            }
         }
         return faultOfFee(
                 in.getAsLong() - out.getAsLong(),
@@ -242,12 +240,9 @@ public record TransactionRules(
                 .isPresent();
     }
 
-    private static long sumOf(List<Utxo> spent) {
-        return spent.stream().mapToLong(Utxo::value).sum();
-    }
-
-    private static long sumOf(Transaction transaction) {
-        return transaction.outputs().stream().mapToLong(TxOutput::value).sum();
+    private static long feeOf(Transaction transaction, List<Utxo> spent) {
+        return Fees.sum(spent, Utxo::value).orElseThrow()
+                - Fees.sum(transaction.outputs(), TxOutput::value).orElseThrow();
     }
 
     private static Optional<Invalid> invalid(Violation code, String sentence) {

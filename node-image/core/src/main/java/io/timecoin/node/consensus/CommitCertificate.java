@@ -1,7 +1,6 @@
 package io.timecoin.node.consensus;
 
 import io.timecoin.node.crypto.Hash;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -16,7 +15,6 @@ public record CommitCertificate(
         long height, int round, Hash block, Hash utxo, List<CommitSignature> signatures)
         implements MemberMessage {
     public CommitCertificate {
-        signatures =
-                signatures.stream().sorted(Comparator.comparing(CommitSignature::voter)).toList();
+        signatures = signatures.stream().sorted(CommitSignature.BY_VOTER).toList();
     }
 }

@@ -1,8 +1,8 @@
 package io.timecoin.node.consensus;
 
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -65,21 +65,23 @@ final class DecidedHeight {
     }
 
     private List<ConsensusEffect> add(List<CommitSignature> signatures) {
-        List<PublicKey> known =
-                certificate.signatures().stream().map(CommitSignature::voter).toList();
         List<CommitSignature> all = new ArrayList<>(certificate.signatures());
-        signatures.stream().filter(signed -> !known.contains(signed.voter())).forEach(all::add);
+        for (CommitSignature signed : signatures) {
+            int place = Collections.binarySearch(all, signed, CommitSignature.BY_VOTER);
+            if (place < 0) {
+                all.add(-place - 1, signed);
+            }
+        }
         if (all.size() == certificate.signatures().size()) {
             return List.of();
         }
-        certificate = certificateOf(certificate, all);
+        certificate =
+                new CommitCertificate(
+                        certificate.height(),
+                        certificate.round(),
+                        certificate.block(),
+                        certificate.utxo(),
+                        all);
         return List.of(new ConsensusEffect.CertificateGrown(certificate));
-    }
-
-    private static CommitCertificate certificateOf(
-            CommitCertificate certificate, List<CommitSignature> signatures) {
-        Hash block = certificate.block();
-        return new CommitCertificate(
-                certificate.height(), certificate.round(), block, certificate.utxo(), signatures);
     }
 }

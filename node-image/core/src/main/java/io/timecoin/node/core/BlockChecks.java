@@ -53,6 +53,9 @@ final class BlockChecks {
 
     /** The verdicts that can be given by now. */
     List<ConsensusEvent> due() {
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
         List<ConsensusEvent> verdicts = new ArrayList<>();
         for (Waiting waits : List.copyOf(waiting.values())) {
             Hash hash = waits.block().hash();

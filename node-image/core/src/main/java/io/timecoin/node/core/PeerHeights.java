@@ -3,16 +3,13 @@ package io.timecoin.node.core;
 import io.timecoin.node.consensus.CommitCertificate;
 import io.timecoin.node.consensus.CommitSignature;
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * How far the chains of the peers go, for people: whoever signed a block has it, masternodes tell their height with their
@@ -22,7 +19,7 @@ final class PeerHeights {
     private final PeerTable peers;
     private final LocalChain chain;
     private final Step<NodeEffect> step;
-    private final Set<PublicKey> counted = new LinkedHashSet<>();
+
     private Optional<CommitCertificate> newest = Optional.empty();
 
     PeerHeights(PeerTable peers, LocalChain chain, Step<NodeEffect> step) {
@@ -40,15 +37,21 @@ final class PeerHeights {
         }
     }
 
+    /** Both certificates are sorted by voter, so one walk finds those who are new in it. */
     private void signed(CommitCertificate certificate) {
-        if (newest.filter(before -> before.height() == certificate.height()).isEmpty()) {
-            counted.clear();
+        List<CommitSignature> known =
+                newest.filter(before -> before.height() == certificate.height())
+                        .map(CommitCertificate::signatures)
+                        .orElse(List.of());
+        int next = 0;
+        for (CommitSignature signed : certificate.signatures()) {
+            if (next < known.size() && known.get(next).equals(signed)) {
+                next++;
+            } else {
+                peers.connection(NodeId.of(signed.voter()))
+                        .ifPresent(peer -> peers.learnedHeight(peer, certificate.height()));
+            }
         }
-        certificate.signatures().stream()
-                .map(CommitSignature::voter)
-                .filter(counted::add)
-                .flatMap(voter -> peers.connection(NodeId.of(voter)).stream())
-                .forEach(peer -> peers.learnedHeight(peer, certificate.height()));
     }
 
     /** Asks those that are no masternodes. */

@@ -18,8 +18,18 @@ public final class Bytes implements Comparable<Bytes> {
 
     private final byte[] content;
 
+    /** The first four bytes, with zeros after fewer: keys and hashes differ there, so most comparisons read no more. */
+    private final int head;
+
     private Bytes(byte[] content) {
         this.content = content;
+        int first = 0;
+        for (int i = 0; i < Integer.BYTES; i++) {
+            first =
+                    (first << Byte.SIZE)
+                            | (i < content.length ? Byte.toUnsignedInt(content[i]) : 0);
+        }
+        this.head = first;
     }
 
     /** Copies the given bytes. */
@@ -59,6 +69,11 @@ public final class Bytes implements Comparable<Bytes> {
 
     public byte get(int index) {
         return content[index];
+    }
+
+    /** The first four bytes as a number. */
+    int head() {
+        return head;
     }
 
     /** These bytes and those of the other after them. */
@@ -111,12 +126,16 @@ public final class Bytes implements Comparable<Bytes> {
 
     @Override
     public int compareTo(Bytes other) {
-        return Arrays.compareUnsigned(content, other.content);
+        return head == other.head
+                ? Arrays.compareUnsigned(content, other.content)
+                : Integer.compareUnsigned(head, other.head);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Bytes that && Arrays.equals(content, that.content);
+        return other instanceof Bytes that
+                && head == that.head
+                && Arrays.equals(content, that.content);
     }
 
     @Override

@@ -29,6 +29,8 @@ public final class Ed25519 implements SignatureVerifier {
     private static final Bytes X509_PREFIX = Bytes.fromHex("302a300506032b6570032100");
 
     private final AmazonCorrettoCryptoProvider provider;
+    private final PerThread<java.security.Signature> verifiers =
+            new PerThread<>(this::newSignature);
 
     /**
      * Loads the provider and tries it once, so that later a failure can only mean a bad signature.
@@ -57,7 +59,7 @@ public final class Ed25519 implements SignatureVerifier {
             return false;
         }
         try {
-            java.security.Signature verifier = newSignature();
+            java.security.Signature verifier = verifiers.get();
             verifier.initVerify(new EncodedPublicKey(key));
             verifier.update(message.toArray());
             return verifier.verify(signature.bytes().toArray());
@@ -91,8 +93,12 @@ public final class Ed25519 implements SignatureVerifier {
         }
     }
 
-    private java.security.Signature newSignature() throws GeneralSecurityException {
-        return java.security.Signature.getInstance(SIGNATURE_ALGORITHM, provider);
+    private java.security.Signature newSignature() {
+        try {
+            return java.security.Signature.getInstance(SIGNATURE_ALGORITHM, provider);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("the crypto provider lacks Ed25519", e);
+        }
     }
 
     private final class SeedSigner implements Signer {

@@ -27,10 +27,7 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
     /** Any part of a digest is as good a hash code as there can be. */
     @Override
     public int hashCode() {
-        return (bytes.get(0) << 24)
-                | ((bytes.get(1) & 0xff) << 16)
-                | ((bytes.get(2) & 0xff) << 8)
-                | (bytes.get(3) & 0xff);
+        return bytes.head();
     }
 
     @Override

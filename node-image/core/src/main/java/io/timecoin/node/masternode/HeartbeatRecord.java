@@ -32,6 +32,10 @@ final class HeartbeatRecord {
         seen++;
     }
 
+    Optional<Heartbeat> newest() {
+        return newest;
+    }
+
     boolean hasWitness(PublicKey witness) {
         return witnesses.contains(witness);
     }

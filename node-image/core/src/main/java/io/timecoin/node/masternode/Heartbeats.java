@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,7 +40,7 @@ public final class Heartbeats {
     private final SortedMap<PublicKey, HeartbeatRecord> records = new TreeMap<>();
 
     /** Whose newest heartbeat has a hash. */
-    private final SortedMap<Hash, PublicKey> authors = new TreeMap<>();
+    private final Map<Hash, PublicKey> authors = new TreeMap<>();
 
     /** The newest attestation of each witness that came before its heartbeat, as links are not equally fast. */
     private final SortedMap<PublicKey, SortedMap<Hash, Attestation>> early = new TreeMap<>();
@@ -138,8 +139,8 @@ public final class Heartbeats {
         PublicKey author = heartbeat.publicKey();
         Hash hash = heartbeat.hash();
         HeartbeatRecord record = record(author);
+        record.newest().map(Heartbeat::hash).ifPresent(authors::remove);
         record.put(heartbeat);
-        authors.values().remove(author);
         authors.put(hash, author);
         early.forEach((witness, waiting) -> {
             if (waiting.remove(hash) != null && isWitness(witness, author, hash)) {

@@ -65,7 +65,9 @@ final class ReadyPeers {
 
     /** The connection that speaks for the peer at the other end of this one. */
     ConnectionId inUse(Session session) {
-        return session.nodeId().flatMap(sessions::current).orElse(session).id;
+        return session.phase == Phase.READY
+                ? session.id
+                : session.nodeId().flatMap(sessions::current).orElse(session).id;
     }
 
     /** Counts the silence since the last ping, then asks for another sign of life or gives up. */

@@ -13,12 +13,17 @@ import java.time.Instant;
  */
 public record RuleSettings(
         Duration agreeAfter, Duration awayAfter, Duration absentAfter, Instant waitsUntil) {
+    /** Longer than an upgrade or a reboot takes. */
+    private static final Duration AWAY_AFTER = Duration.ofHours(1);
+
+    /** Long enough for an owner to notice and to replace a host. */
+    private static final Duration ABSENT_AFTER = Duration.ofDays(7);
+
+    /** An owner who never upgrades must not hold a network back for ever. */
+    private static final Instant WAITS_UNTIL = Instant.parse("2028-01-01T00:00:00Z");
+
     /** Those of this release. */
     public static RuleSettings agreeingAfter(Duration time) {
-        return new RuleSettings(
-                time,
-                Duration.ofHours(1),
-                Duration.ofDays(7),
-                Instant.parse("2028-01-01T00:00:00Z"));
+        return new RuleSettings(time, AWAY_AFTER, ABSENT_AFTER, WAITS_UNTIL);
     }
 }

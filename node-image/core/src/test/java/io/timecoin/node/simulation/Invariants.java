@@ -22,6 +22,7 @@ import io.timecoin.node.core.NodeReport;
 import io.timecoin.node.core.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
@@ -31,13 +32,12 @@ import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.Message;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * What holds in every run, whatever happens (consensus.md, Guarantees): one block for a height, with a valid
@@ -49,7 +49,7 @@ final class Invariants implements Observer {
 
     private record Decided(Hash block, Hash utxo) {}
 
-    private record Precommit(long height, int round, CommitSignature signature) {}
+    private record Round(long height, int number) {}
 
     private record Place(String key, long height, long round, String kind) {}
 
@@ -59,7 +59,7 @@ final class Invariants implements Observer {
     private final Predicate<VirtualNode> excused;
     private final TreeMap<Long, Decided> decided = new TreeMap<>();
     private final TreeMap<Long, Membership> membership = new TreeMap<>();
-    private final Set<Precommit> verified = new HashSet<>();
+    private final Map<Round, Map<PublicKey, CommitSignature>> verified = new HashMap<>();
     private final Map<Place, Bytes> signed = new HashMap<>();
     private final Map<VirtualNode, Long> heights = new HashMap<>();
     private long commits;
@@ -211,14 +211,15 @@ final class Invariants implements Observer {
         if (!here.equals(new Decided(certificate.block(), certificate.utxo()))) {
             throw new Violation("the certificate is of something else: " + certificate);
         }
-        List<Precommit> precommits = precommits(certificate);
-        long voters = precommits.stream().map(one -> one.signature().voter()).distinct().count();
         MemberSet members = members(certificate.height());
-        boolean holds = voters == precommits.size() && voters >= members.quorum();
-        // Every node has the same signatures in another order: each needs one look.
-        List<Precommit> unseen =
-                precommits.stream().filter(precommit -> !verified.contains(precommit)).toList();
-        if (!unseen.isEmpty()) {
+        List<CommitSignature> precommits = certificate.signatures();
+        boolean holds = precommits.size() >= members.quorum() && areOfDifferentVoters(precommits);
+        // All nodes have the same signatures: each needs one look.
+        Map<PublicKey, CommitSignature> seen =
+                verified.computeIfAbsent(
+                        new Round(certificate.height(), certificate.round()), _ -> new TreeMap<>());
+        if (precommits.stream().anyMatch(signed -> !signed.equals(seen.get(signed.voter())))) {
+            precommits.forEach(signed -> seen.put(signed.voter(), signed));
             HeightContext context =
                     new HeightContext(chainId, certificate.height(), below.block(), members);
             holds &= new ConsensusVerifier(context, signatures).verify(certificate) instanceof Ok;
@@ -226,14 +227,11 @@ final class Invariants implements Observer {
         if (!holds) {
             throw new Violation("the certificate does not hold: " + certificate);
         }
-        verified.addAll(unseen);
     }
 
-    private static List<Precommit> precommits(CommitCertificate certificate) {
-        return certificate.signatures().stream()
-                .map(signature ->
-                        new Precommit(certificate.height(), certificate.round(), signature))
-                .toList();
+    private static boolean areOfDifferentVoters(List<CommitSignature> sorted) {
+        return IntStream.range(1, sorted.size())
+                .allMatch(i -> sorted.get(i - 1).voter().compareTo(sorted.get(i).voter()) < 0);
     }
 
     private Decided decidedAt(long height) {

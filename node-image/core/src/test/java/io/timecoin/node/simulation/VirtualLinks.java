@@ -14,10 +14,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
 
 /**
  * The connections of a network. Like TCP they keep the order of messages and lose none while they last: what is sent
@@ -46,7 +47,7 @@ final class VirtualLinks {
 
     private final VirtualTime time;
     private final Conditions conditions;
-    private final TreeMap<ConnectionId, Link> links = new TreeMap<>();
+    private final Map<ConnectionId, Link> links = new LinkedHashMap<>();
     private final List<Link> stalled = new ArrayList<>();
     private long connections;
 

@@ -14,11 +14,12 @@ import java.util.function.BooleanSupplier;
  * <p>It is also the scheduler: timed as it comes, or asynchronous after {@link #disorder}.
  */
 final class VirtualTime {
-    private record Planned(Instant at, long number, Runnable action)
+    /** @param nanos since the start, which compare faster than the time itself */
+    private record Planned(long nanos, long number, Runnable action)
             implements Comparable<Planned> {
         @Override
         public int compareTo(Planned other) {
-            int byTime = at.compareTo(other.at);
+            int byTime = Long.compare(nanos, other.nanos);
             return byTime == 0 ? Long.compare(number, other.number) : byTime;
         }
     }
@@ -27,6 +28,7 @@ final class VirtualTime {
     private final Random random;
     private int choices = 1;
     private Instant now;
+    private long nanos;
     private long planned;
 
     VirtualTime(Instant start, Random random) {
@@ -39,7 +41,7 @@ final class VirtualTime {
     }
 
     void after(Duration delay, Runnable action) {
-        plan.add(new Planned(now.plus(delay), planned++, action));
+        plan.add(new Planned(nanos + delay.toNanos(), planned++, action));
     }
 
     /** From now on any of so many earliest actions may be the next one, and those that it overtakes are late. */
@@ -58,15 +60,15 @@ final class VirtualTime {
 
     /** Runs until the condition holds; false if it does not within the limit. */
     boolean runUntil(BooleanSupplier condition, Duration limit) {
-        Instant end = now.plus(limit);
+        long end = nanos + limit.toNanos();
         while (!condition.getAsBoolean()) {
             Planned earliest = plan.peek();
-            if (earliest == null || earliest.at().isAfter(end)) {
+            if (earliest == null || earliest.nanos() > end) {
                 advanceTo(end);
                 return condition.getAsBoolean();
             }
             Planned next = choose();
-            advanceTo(next.at());
+            advanceTo(next.nanos());
             next.action().run();
         }
         return true;
@@ -76,8 +78,11 @@ final class VirtualTime {
         runUntil(() -> false, time);
     }
 
-    private void advanceTo(Instant time) {
-        now = time.isAfter(now) ? time : now;
+    private void advanceTo(long later) {
+        if (later > nanos) {
+            now = now.plusNanos(later - nanos);
+            nanos = later;
+        }
     }
 
     private Planned choose() {

@@ -38,7 +38,7 @@ public final class Pool {
 
     private final Map<Hash, PendingTransaction> all = new LinkedHashMap<>();
     private final Map<OutPoint, PendingTransaction> spenders = new LinkedHashMap<>();
-    private final Map<Hash, Set<Hash>> children = new LinkedHashMap<>();
+    private final Map<Hash, Set<PendingTransaction>> children = new LinkedHashMap<>();
     private final Map<Hash, PendingTransaction> certified = new LinkedHashMap<>();
     private final Map<PublicKey, Integer> uncertifiedOf = new LinkedHashMap<>();
     private long bytes;
@@ -81,11 +81,14 @@ public final class Pool {
 
     /** The others that spend what this one spends. */
     public List<PendingTransaction> rivals(Hash txid, List<OutPoint> spends) {
-        return spends.stream()
-                .flatMap(outpoint -> spender(outpoint).stream())
-                .filter(rival -> !rival.txid().equals(txid))
-                .distinct()
-                .toList();
+        Set<PendingTransaction> rivals = new LinkedHashSet<>();
+        for (OutPoint outpoint : spends) {
+            PendingTransaction rival = spenders.get(outpoint);
+            if (rival != null && !rival.txid().equals(txid)) {
+                rivals.add(rival);
+            }
+        }
+        return List.copyOf(rivals);
     }
 
     /** An output of a certified transaction: it may be spent before any block. */
@@ -102,9 +105,7 @@ public final class Pool {
 
     /** Transactions that spend outputs of this one. */
     public List<PendingTransaction> childrenOf(Hash txid) {
-        return children.getOrDefault(txid, Set.of()).stream()
-                .flatMap(child -> find(child).stream())
-                .toList();
+        return List.copyOf(children.getOrDefault(txid, Set.of()));
     }
 
     /** Whether it builds upon more transactions without a block than one may. */
@@ -125,8 +126,8 @@ public final class Pool {
         uncertifiedOf.merge(pending.owner(), 1, Integer::sum);
         for (OutPoint outpoint : pending.transaction().spends()) {
             spenders.put(outpoint, pending);
-            children.computeIfAbsent(outpoint.txid(), _ -> new LinkedHashSet<>())
-                    .add(pending.txid());
+            children.computeIfAbsent(outpoint.txid(), _ -> LinkedHashSet.newLinkedHashSet(1))
+                    .add(pending);
         }
     }
 
@@ -157,12 +158,12 @@ public final class Pool {
         }
         for (OutPoint outpoint : pending.transaction().spends()) {
             spenders.remove(outpoint, pending);
-            leaveParent(outpoint.txid(), pending.txid());
+            leaveParent(outpoint.txid(), pending);
         }
     }
 
-    private void leaveParent(Hash parent, Hash child) {
-        Set<Hash> left = children.getOrDefault(parent, Set.of());
+    private void leaveParent(Hash parent, PendingTransaction child) {
+        Set<PendingTransaction> left = children.getOrDefault(parent, Set.of());
         if (left.contains(child)) {
             left.remove(child);
             if (left.isEmpty()) {
