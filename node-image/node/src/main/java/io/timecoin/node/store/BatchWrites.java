@@ -51,7 +51,12 @@ final class BatchWrites {
     }
 
     static <W extends Write> Optional<W> last(List<Write> batch, Class<W> kind) {
-        return all(batch.reversed(), kind).findFirst();
+        for (Write write : batch.reversed()) {
+            if (kind.isInstance(write)) {
+                return Optional.of(kind.cast(write));
+            }
+        }
+        return Optional.empty();
     }
 
     private static <W extends Write> Stream<W> all(List<Write> batch, Class<W> kind) {

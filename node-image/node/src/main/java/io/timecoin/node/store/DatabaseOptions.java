@@ -28,14 +28,17 @@ final class DatabaseOptions implements AutoCloseable {
     /** Bytes. Indexes, filters and the last few hundred blocks; a larger one would only hold what the page cache has. */
     private static final long BLOCK_CACHE = 4L << 20;
 
-    /** Bytes per column family: a few thousand empty blocks, so that a flush is rare and its file worth keeping. */
-    private static final long WRITE_BUFFER = 1L << 20;
+    /** Part of the cache in which rows do not push out indexes and filters: each lookup needs those, and a row once. */
+    private static final double FOR_INDEXES = 0.8;
+
+    /** Bytes per column family: some seconds of the highest load, so that most locks are gone before they reach a file. */
+    static final long WRITE_BUFFER = 4L << 20;
 
     /** Bytes over all column families; then the largest buffer is flushed. */
-    private static final long ALL_WRITE_BUFFERS = 4L << 20;
+    private static final long ALL_WRITE_BUFFERS = 10L << 20;
 
-    /** Bytes of log read again at a start, about 20 ms; then the oldest buffer is flushed. */
-    private static final long WRITE_AHEAD_LOG = 8L << 20;
+    /** Bytes of log read again at a start; then the oldest buffer is flushed. */
+    private static final long WRITE_AHEAD_LOG = 24L << 20;
 
     /** Bytes over all column families while a database is filled, by a process that does nothing else. */
     private static final long FILLING_BUFFERS = 96L << 20;
@@ -47,10 +50,19 @@ final class DatabaseOptions implements AutoCloseable {
      * Bytes of the first sorted level. Every few write buffers all of it is written anew, so it must not be much larger than
      * they are: with the usual 256 MB each payment costs more than the one before.
      */
-    private static final long FIRST_LEVEL = 8L << 20;
+    private static final long FIRST_LEVEL = 32L << 20;
+
+    /** Each level is so many times the one before. Keys are hashes, so a file that moves down rewrites as many. */
+    private static final int LEVEL_GROWTH = 4;
+
+    /** Bytes by which a write buffer grows; most columns of a resting node need one piece. */
+    private static final long BUFFER_PIECE = 128L << 10;
 
     /** Bytes per file: what one merge takes at least. */
     private static final long FILE_BYTES = 16L << 20;
+
+    /** Bytes in memory for each file that is merged or written; the usual are 2 MB and 1 MB. */
+    private static final long FILE_BUFFER = 256L << 10;
 
     /** Files kept open; chains of many files reopen the old ones. */
     private static final int OPEN_FILES = 256;
@@ -62,7 +74,7 @@ final class DatabaseOptions implements AutoCloseable {
     private static final double BLOOM_BITS = 10;
 
     /** Part of a write buffer that is a Bloom filter of its keys. */
-    private static final double BUFFER_FILTER = 0.02;
+    private static final double BUFFER_FILTER = 0.01;
 
     private static final int ALL_FILES = -1;
 
@@ -74,7 +86,12 @@ final class DatabaseOptions implements AutoCloseable {
     }
 
     private final Use use;
-    private final Cache cache = new LRUCache(BLOCK_CACHE, /* numShardBits= */ 0);
+    private final Cache cache =
+            new LRUCache(
+                    BLOCK_CACHE,
+                    /* numShardBits= */ 0,
+                    /* strictCapacityLimit= */ false,
+                    FOR_INDEXES);
     private final BloomFilter filter = new BloomFilter(BLOOM_BITS);
     private final DBOptions database;
     private final ColumnFamilyOptions column;
@@ -104,6 +121,8 @@ final class DatabaseOptions implements AutoCloseable {
                         .setTableCacheNumshardbits(0)
                         // One thread to flush, one to compact.
                         .setMaxBackgroundJobs(2)
+                        .setCompactionReadaheadSize(FILE_BUFFER)
+                        .setWritableFileMaxBufferSize(FILE_BUFFER)
                         // One writer: no thread ever waits for another one's batch.
                         .setAllowConcurrentMemtableWrite(false)
                         .setEnableWriteThreadAdaptiveYield(false)
@@ -121,6 +140,7 @@ final class DatabaseOptions implements AutoCloseable {
                                 new BlockBasedTableConfig()
                                         .setBlockCache(cache)
                                         .setCacheIndexAndFilterBlocks(true)
+                                        .setPinL0FilterAndIndexBlocksInCache(true)
                                         .setFilterPolicy(filter)
                                         // In pieces: whole ones of large files push each other out
                                         // of the cache.
@@ -131,7 +151,14 @@ final class DatabaseOptions implements AutoCloseable {
             column.setMemTableConfig(new VectorMemTableConfig());
         } else {
             column.setMaxBytesForLevelBase(FIRST_LEVEL)
+                    .setMaxBytesForLevelMultiplier(LEVEL_GROWTH)
+                    .setArenaBlockSize(BUFFER_PIECE)
                     .setTargetFileSizeBase(FILE_BYTES)
+                    // A new file is merged within seconds.
+                    .setCompressionPerLevel(
+                            List.of(
+                                    CompressionType.NO_COMPRESSION,
+                                    CompressionType.LZ4_COMPRESSION))
                     // Most of what a payment asks for is not there: its lock, its certificate.
                     .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER)
                     .setMemtableWholeKeyFiltering(true);

@@ -20,9 +20,6 @@ import org.rocksdb.Status;
 class DatabaseTest {
     private static final Bytes KEY = Bytes.utf8("key");
 
-    /** Bytes, after which a column goes on to a new log; four times as many are written out from the oldest log on. */
-    private static final int WRITE_BUFFER = 1 << 20;
-
     @TempDir private Path directory;
 
     @Test
@@ -147,7 +144,7 @@ class DatabaseTest {
         try (Database database = Database.create(place)) {
             database.write(writes -> writes.put(Column.CONSENSUS, KEY, KEY));
             for (int i = 0; i < 2; i++) {
-                Bytes block = Bytes.of(new byte[WRITE_BUFFER]);
+                Bytes block = Bytes.of(new byte[(int) DatabaseOptions.WRITE_BUFFER]);
                 Bytes height = StoreCodec.key(i);
                 database.write(writes -> writes.put(Column.BLOCKS, height, block));
             }
