@@ -113,7 +113,8 @@ final class Node implements AutoCloseable {
         RuntimeMetrics runtime = new RuntimeMetrics(registry);
         runtime.watchData(config.dataDir());
         LoopTimes timed = new LoopTimes(runtime, gateway.inbox(), clock);
-        ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+        // Checks of signatures never wait, so one thread for each core does them.
+        ExecutorService workers = Executors.newWorkStealingPool();
         open.onClose(workers::shutdownNow);
         SignatureVerifier signatures =
                 new ExpectedSignatures(timed.checks(setup.signatures()), workers);
@@ -136,7 +137,7 @@ final class Node implements AutoCloseable {
                                 metrics,
                                 new NodeNotices(feed),
                                 submissions,
-                                new OldGarbage(System::gc)),
+                                new OldGarbage(System::gc, Runtime.getRuntime()::totalMemory)),
                         gateway.inbox(),
                         clock);
         gateway.inbox().add(new NodeEvent.Peers(new PeerEvent.PeersConfigured(setup.peers())));

@@ -1,56 +1,67 @@
 package io.timecoin.node.app;
 
 import io.timecoin.node.core.NodeReport;
+import java.util.function.LongSupplier;
 
 /**
- * Has the memory that a long sync or many payments have filled collected when they are over. What was under way has reached
- * the old generation, which nothing looks at again in a node that rests: a hundred megabytes would stay with it.
+ * Has all garbage collected when the heap has grown. What is under way for a block or two reaches the old generation,
+ * and Java looks at that only when the heap is full: a hundred megabytes of garbage would stay with the node.
  */
 final class OldGarbage {
-    /** Fewer blocks leave less than a collection of everything is worth. */
-    static final int WORTH_COLLECTING = 1_000;
+    /** Bytes that a working node lets gather: under the highest load, some ten seconds for a pause of a quarter of one. */
+    static final long AT_WORK = 24L << 20;
 
-    /** The same for notices of transactions and outputs: those of some 5,000 payments. */
-    static final int NOTICES_WORTH_COLLECTING = 35_000;
+    /** Bytes that a resting node lets gather, where nobody waits for the pause. */
+    static final long AT_REST = 6L << 20;
 
     private final Runnable collector;
-    private int blocks;
-    private long notices;
-    private long noticesAtLastBlock;
+    private final LongSupplier heap;
+    private long afterLast;
+    private long afterLastAtRest;
+    private boolean hadPayments;
 
-    /** @param collector collects all garbage at once, some tens of milliseconds long */
-    OldGarbage(Runnable collector) {
+    /**
+     * @param collector collects all garbage at once, and gives back what is free then
+     * @param heap bytes that Java has taken for objects
+     */
+    OldGarbage(Runnable collector, LongSupplier heap) {
         this.collector = collector;
+        this.heap = heap;
+        afterLast = heap.getAsLong();
+        afterLastAtRest = afterLast;
     }
 
-    /** Notices what the node reports. */
+    /** Notices what the node reports. Right after a block least is alive, and no vote is due. */
     void notice(NodeReport report) {
         switch (report) {
-            case NodeReport.BlockSynced _ -> blocks++;
-            case NodeReport.SyncFinished _ -> finished();
-            case NodeReport.BlockCommitted _ -> committed();
+            case NodeReport.BlockSynced _ -> working();
+            case NodeReport.BlockCommitted _ when hadPayments -> working();
+            case NodeReport.BlockCommitted _, NodeReport.SyncFinished _ -> resting();
             default -> {}
         }
     }
 
     /** A transaction or an output has changed. */
     void changed() {
-        notices++;
+        hadPayments = true;
     }
 
-    /** Only after a whole slot without payments, so that none waits for it. */
-    private void committed() {
-        if (notices >= NOTICES_WORTH_COLLECTING && notices == noticesAtLastBlock) {
-            collector.run();
-            notices = 0;
+    private void working() {
+        hadPayments = false;
+        if (heap.getAsLong() > afterLast + AT_WORK) {
+            collect();
         }
-        noticesAtLastBlock = notices;
     }
 
-    private void finished() {
-        if (blocks >= WORTH_COLLECTING) {
-            collector.run();
+    private void resting() {
+        if (heap.getAsLong() > afterLastAtRest + AT_REST) {
+            collect();
+            afterLastAtRest = afterLast;
         }
-        blocks = 0;
+    }
+
+    private void collect() {
+        collector.run();
+        afterLast = heap.getAsLong();
     }
 }

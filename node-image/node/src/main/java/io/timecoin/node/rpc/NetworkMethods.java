@@ -113,11 +113,11 @@ final class NetworkMethods {
 
     private static ObjectNode peer(
             NodeStatus status, NodeStatus.Peer peer, Optional<Member> member) {
-        Instant now = Times.taken(status);
+        Instant now = status.startedAt().plus(seconds(status.uptimeSeconds()));
         return Json.object()
                 .put("active", peer.missedPongs() == 0)
                 .put("addr", peer.address())
-                .put("conntime", now.minus(Times.seconds(peer.connectedSeconds())).getEpochSecond())
+                .put("conntime", now.minus(seconds(peer.connectedSeconds())).getEpochSecond())
                 .put("inbound", peer.direction() == Direction.INBOUND)
                 .put("is_masternode", member.isPresent())
                 .put("lastseen", now.getEpochSecond())
@@ -140,5 +140,9 @@ final class NetworkMethods {
                         + Long.parseLong(parts.group(2)) * 10_000
                         + Long.parseLong(parts.group(3)) * 100
                 : 0;
+    }
+
+    private static Duration seconds(double seconds) {
+        return Duration.ofMillis(Math.round(seconds * 1_000));
     }
 }

@@ -5,54 +5,60 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.core.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class OldGarbageTest {
-    private final AtomicInteger collections = new AtomicInteger();
-    private final OldGarbage garbage = new OldGarbage(collections::incrementAndGet);
+    private long alive = 10L << 20;
+    private long heap = alive;
+    private int collections;
+    private final OldGarbage garbage = new OldGarbage(this::collect, () -> heap);
 
     @Test
-    void isCollectedOnceWhenALongSyncIsOver() {
-        sync(OldGarbage.WORTH_COLLECTING);
-        assertThat(collections).hasValue(1);
+    void paymentsWaitForACollectionOnlyWhenMuchHasGathered() {
+        heap += OldGarbage.AT_WORK;
+        blockWithPayments();
+        assertThat(collections).isZero();
 
-        sync(1);
-        assertThat(collections).hasValue(1);
+        heap++;
+        blockWithPayments();
+        assertThat(collections).isOne();
     }
 
     @Test
-    void shortSyncsNeverAddUp() {
-        for (int i = 0; i < 3; i++) {
-            sync(OldGarbage.WORTH_COLLECTING - 1);
-        }
+    void aFullPoolIsNotLookedAtAgainAndAgainButOnceMoreWhenItIsEmpty() {
+        alive += 2 * OldGarbage.AT_WORK;
+        heap = alive;
+        blockWithPayments();
+        blockWithPayments();
+        assertThat(collections).isOne();
 
-        assertThat(collections).hasValue(0);
+        alive -= OldGarbage.AT_WORK;
+        emptyBlock();
+        emptyBlock();
+        assertThat(collections).isEqualTo(2);
     }
 
     @Test
-    void isCollectedOnceWhenManyPaymentsAreOverAndNotBefore() {
-        slot(OldGarbage.NOTICES_WORTH_COLLECTING);
-        slot(1);
-        assertThat(collections).hasValue(0);
+    void whatASyncLeavesGoesAtItsEnd() {
+        heap += OldGarbage.AT_REST + 1;
+        garbage.notice(new NodeReport.BlockSynced(1, Hash.ZERO));
+        assertThat(collections).isZero();
 
-        slot(0);
-        slot(0);
-
-        assertThat(collections).hasValue(1);
+        garbage.notice(new NodeReport.SyncFinished(1));
+        assertThat(collections).isOne();
     }
 
-    private void slot(int notices) {
-        for (int i = 0; i < notices; i++) {
-            garbage.changed();
-        }
+    private void collect() {
+        collections++;
+        heap = alive;
+    }
+
+    private void blockWithPayments() {
+        garbage.changed();
+        emptyBlock();
+    }
+
+    private void emptyBlock() {
         garbage.notice(new NodeReport.BlockCommitted(1, Hash.ZERO, 0, 3, Duration.ZERO, false));
-    }
-
-    private void sync(int blocks) {
-        for (int height = 1; height <= blocks; height++) {
-            garbage.notice(new NodeReport.BlockSynced(height, Hash.ZERO));
-        }
-        garbage.notice(new NodeReport.SyncFinished(blocks));
     }
 }

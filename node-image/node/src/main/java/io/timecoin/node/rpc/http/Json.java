@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
@@ -16,6 +17,9 @@ public final class Json {
     /** Nesting of a request; the deepest one, a batch of calls with objects inside, needs five levels. */
     private static final int MAX_DEPTH = 32;
 
+    /** Sets of buffers, some 30 kB each: more than threads read or write at one moment. */
+    private static final int KEPT_BUFFERS = 8;
+
     private static final JsonMapper MAPPER =
             JsonMapper.builder(
                             JsonFactory.builder()
@@ -24,6 +28,8 @@ public final class Json {
                                                     .maxNestingDepth(MAX_DEPTH)
                                                     .build())
                                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                                    // Each call has a new thread, and would have new buffers.
+                                    .recyclerPool(JsonRecyclerPools.newBoundedPool(KEPT_BUFFERS))
                                     .build())
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -43,7 +49,11 @@ public final class Json {
 
     /** The value on one line. */
     public static String print(JsonNode value) {
-        return value.toString();
+        try {
+            return MAPPER.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("every tree can be written", e);
+        }
     }
 
     public static ObjectNode object() {

@@ -98,8 +98,14 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
 
     private void answered(Optional<String> answer) {
         inWork--;
-        answer.ifPresent(text -> write(new TextWebSocketFrame(text)));
+        answer.ifPresent(this::queue);
+        wake();
         readOrWait();
+    }
+
+    /** Leaves with the next push, so that the answers and notices of a tick share a write to the socket. */
+    private void queue(String text) {
+        var _ = channel.write(new TextWebSocketFrame(text));
     }
 
     private void wake() {
@@ -114,9 +120,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         boolean more = true;
         while (more && channel.isWritable()) {
             Optional<String> next = session.nextPush();
-            next.ifPresent(text -> {
-                var _ = channel.write(new TextWebSocketFrame(text));
-            });
+            next.ifPresent(this::queue);
             more = next.isPresent();
         }
         channel.flush();
