@@ -1,6 +1,7 @@
 package io.timecoin.timenet.bench;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.operator.platform.MetricsText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,13 +13,13 @@ import java.util.List;
 /**
  * What the metrics of a network's nodes said at one moment.
  *
- * @param nodes the lines of each node's metrics
+ * @param nodes the metrics of each
  * @param nanos when they were read, on the clock of {@link System#nanoTime()}
  */
-record NodeFigures(List<List<String>> nodes, long nanos) {
+record NodeFigures(List<MetricsText> nodes, long nanos) {
     static NodeFigures read(List<URI> nodes) throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            List<List<String>> read = new ArrayList<>();
+            List<MetricsText> read = new ArrayList<>();
             for (URI node : nodes) {
                 HttpResponse<String> answer =
                         client.send(
@@ -28,7 +29,7 @@ record NodeFigures(List<List<String>> nodes, long nanos) {
                     throw CommandException.failed(
                             node + "/metrics answered " + answer.statusCode() + ", wants 200");
                 }
-                read.add(answer.body().lines().toList());
+                read.add(new MetricsText(answer.body()));
             }
             return new NodeFigures(List.copyOf(read), System.nanoTime());
         }
@@ -41,7 +42,7 @@ record NodeFigures(List<List<String>> nodes, long nanos) {
 
     /** What the meter said, for each node. */
     List<Double> each(String meter) {
-        return nodes.stream().map(lines -> value(lines, meter)).toList();
+        return nodes.stream().map(node -> value(node, meter)).toList();
     }
 
     /** By how much the meter grew since then in the mean of all nodes, in units a second. */
@@ -58,11 +59,8 @@ record NodeFigures(List<List<String>> nodes, long nanos) {
         return values.stream().mapToDouble(Double::doubleValue).sum();
     }
 
-    private static double value(List<String> lines, String meter) {
-        return lines.stream()
-                .filter(line -> line.startsWith(meter + " "))
-                .mapToDouble(line -> Double.parseDouble(line.substring(meter.length() + 1)))
-                .findFirst()
+    private static double value(MetricsText node, String meter) {
+        return node.find(meter)
                 .orElseThrow(
                         () -> CommandException.failed("the metrics of a node have no " + meter));
     }

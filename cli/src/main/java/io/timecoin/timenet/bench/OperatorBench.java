@@ -1,10 +1,12 @@
 package io.timecoin.timenet.bench;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.operator.platform.MetricsText;
 import io.timecoin.timenet.command.PlaceOption;
 import io.timecoin.timenet.kubernetes.ClusterOperator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,19 +25,25 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
     private static final Pattern LISTENING =
             Pattern.compile("\"timestamp\":\"([^\"]+)\".*Listening on: ");
 
+    private static final Pattern REQUESTS =
+            Pattern.compile(
+                    "time_operator_api_requests_total\\{method=\"(.+?)\",resource=\"(.+?)\",.*} (.+)");
+
+    private static final String STATUS = "timenetworks/status";
+
     private static final double MILLIS_PER_SECOND = 1e3;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double BYTES_PER_MB = 1e6;
 
     void measure() throws InterruptedException {
         Thread.sleep(UNTIL_REST);
-        OperatorMeters before = new OperatorMeters(operator.metrics());
+        MetricsText before = new MetricsText(operator.metrics());
         Thread.sleep(AT_REST);
-        addRest(before, new OperatorMeters(operator.metrics()));
+        addRest(before, new MetricsText(operator.metrics()));
         measureStart();
     }
 
-    private void addRest(OperatorMeters before, OperatorMeters after) {
+    private void addRest(MetricsText before, MetricsText after) {
         double seconds =
                 after.value("process_uptime_seconds") - before.value("process_uptime_seconds");
         double cpu =
@@ -45,8 +53,8 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
                 RolloutMeasures.OPERATOR_MEMORY,
                 after.value("process_resident_memory_bytes") / BYTES_PER_MB);
         samples.add(RolloutMeasures.OPERATOR_CPU, 100 * cpu / NANOS_PER_SECOND / seconds);
-        samples.add(RolloutMeasures.OPERATOR_WRITES, after.writes() - before.writes());
-        samples.add(RolloutMeasures.OPERATOR_HEIGHTS, after.statusWrites() - before.statusWrites());
+        samples.add(RolloutMeasures.OPERATOR_WRITES, writes(after) - writes(before));
+        samples.add(RolloutMeasures.OPERATOR_HEIGHTS, statusWrites(after) - statusWrites(before));
     }
 
     /** The operator of a cluster that others use is not restarted. */
@@ -67,6 +75,31 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
             throw CommandException.failed("the operator's log does not tell when it was ready");
         }
         return Instant.parse(listening.group(1)).toEpochMilli() / MILLIS_PER_SECOND
-                - new OperatorMeters(started.meters()).value("process_start_time_seconds");
+                - new MetricsText(started.meters()).value("process_start_time_seconds");
+    }
+
+    /** Writes to the API server so far, but for the status of networks and the Lease of a leader. */
+    private static double writes(MetricsText meters) {
+        return requests(
+                meters,
+                request ->
+                        !request.group(1).equals("get")
+                                && !request.group(2).equals("leases")
+                                && !request.group(2).equals(STATUS));
+    }
+
+    /** Writes of the status of networks so far. */
+    private static double statusWrites(MetricsText meters) {
+        return requests(meters, request -> request.group(2).equals(STATUS));
+    }
+
+    private static double requests(MetricsText meters, Predicate<Matcher> wanted) {
+        return meters.text()
+                .lines()
+                .map(REQUESTS::matcher)
+                .filter(Matcher::matches)
+                .filter(wanted)
+                .mapToDouble(request -> Double.parseDouble(request.group(3)))
+                .sum();
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.console.network.Look;
 import io.timecoin.console.network.Looks;
+import io.timecoin.operator.platform.MetricsText;
 import io.timecoin.operator.platform.NodeClient;
 import java.io.IOException;
 import java.time.Clock;
@@ -59,7 +60,7 @@ public final class SampleHistory implements AutoCloseable {
     /** Takes one sample, if any masternode answers. */
     void take() throws InterruptedException {
         Look look = looks.now();
-        List<NodeMeters> meters = new ArrayList<>();
+        List<MetricsText> meters = new ArrayList<>();
         for (Look.Node node : look.nodes()) {
             meters(node).ifPresent(meters::add);
         }
@@ -81,21 +82,21 @@ public final class SampleHistory implements AutoCloseable {
     }
 
     /** Nothing of a node that does not answer in time: the others count the same. */
-    private Optional<NodeMeters> meters(Look.Node node) throws InterruptedException {
+    private Optional<MetricsText> meters(Look.Node node) throws InterruptedException {
         try {
             return node.answers()
-                    ? Optional.of(new NodeMeters(client.text(node.access().uri(), "/metrics")))
+                    ? Optional.of(new MetricsText(client.text(node.access().uri(), "/metrics")))
                     : Optional.empty();
         } catch (IOException silent) {
             return Optional.empty();
         }
     }
 
-    private static long most(List<NodeMeters> nodes, String meter) {
+    private static long most(List<MetricsText> nodes, String meter) {
         return nodes.stream().mapToLong(node -> Math.round(node.value(meter))).max().orElse(0);
     }
 
-    private static double sum(List<NodeMeters> nodes, String meter) {
+    private static double sum(List<MetricsText> nodes, String meter) {
         return nodes.stream().mapToDouble(node -> node.value(meter)).sum();
     }
 

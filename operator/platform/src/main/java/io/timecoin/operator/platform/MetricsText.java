@@ -1,18 +1,22 @@
-package io.timecoin.console.chart;
+package io.timecoin.operator.platform;
 
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The meters of a node in the text format of Prometheus. */
-record NodeMeters(String text) {
-    /** The value of a meter, with its labels as the node writes them; 0 where it has none. */
-    double value(String meter) {
+/** Meters of a node or an operator in the text format of Prometheus. */
+public record MetricsText(String text) {
+    /** The value of a meter, with its labels as they are written; 0 where it has none. */
+    public double value(String meter) {
+        return find(meter).orElse(0.0);
+    }
+
+    /** The same, and nothing where it has none. */
+    public Optional<Double> find(String meter) {
         return text.lines()
                 .filter(line -> line.startsWith(meter + " "))
                 .flatMap(line -> number(line.substring(meter.length() + 1)).stream())
-                .findFirst()
-                .orElse(0.0);
+                .findFirst();
     }
 
     private static Optional<Double> number(String text) {

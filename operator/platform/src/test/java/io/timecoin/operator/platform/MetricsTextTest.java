@@ -1,13 +1,13 @@
-package io.timecoin.console.chart;
+package io.timecoin.operator.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NodeMetersTest {
-    private static final NodeMeters METERS =
-            new NodeMeters(
+class MetricsTextTest {
+    private static final MetricsText METERS =
+            new MetricsText(
                     """
                     # TYPE time_node_height gauge
                     time_node_height 25.0
