@@ -59,6 +59,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
                                         .withStartupTimeout(STARTUP_MILLIS)
                                         .build());
                 server.start();
+                Files.writeString(folder.resolve("kubeconfig"), server.getKubeConfigYaml());
                 admin = client();
                 admin.load(Files.newInputStream(CRD)).create();
                 awaitCrd();
@@ -84,11 +85,10 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         /** Runs kubectl against this server; returns what it printed. */
         public String kubectl(String... arguments) {
             try {
-                Path kubeconfig = folder.resolve("kubeconfig");
-                Files.writeString(kubeconfig, kubeconfig());
+
                 List<String> command = new ArrayList<>();
                 command.add(programs.resolve("kubectl").toString());
-                command.add("--kubeconfig=" + kubeconfig);
+                command.add("--kubeconfig=" + folder.resolve("kubeconfig"));
                 command.addAll(List.of(arguments));
                 Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
                 return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

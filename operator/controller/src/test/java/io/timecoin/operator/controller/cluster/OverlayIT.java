@@ -80,6 +80,8 @@ class OverlayIT {
             throws IOException {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
+            // kubectl reads the network twice, and would show a status that was written in between.
+            cluster.stopOperator();
 
             assertThat(differences(server, cluster, folder, TestCluster.YAML)).isEmpty();
             assertThat(

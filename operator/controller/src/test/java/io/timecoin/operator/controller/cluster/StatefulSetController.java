@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.controller.resources.ConfigMaps;
@@ -24,12 +25,14 @@ import io.timecoin.operator.rollout.network.Masternode;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,8 @@ final class StatefulSetController implements AutoCloseable {
     private final ScriptedNodes nodes;
     private final List<Runnable> others;
     private final Map<String, Instant> startedAt = new LinkedHashMap<>();
+    private final SharedIndexInformer<StatefulSet> watchedSets;
+    private final SharedIndexInformer<Pod> watchedPods;
     private final Thread steps;
     private int stepsUntilOthers;
 
@@ -55,6 +60,13 @@ final class StatefulSetController implements AutoCloseable {
         this.client = client;
         this.namespace = namespace;
         this.nodes = nodes;
+        watchedSets =
+                client.apps()
+                        .statefulSets()
+                        .inNamespace(namespace)
+                        .withLabel(Labels.NETWORK, "testnet")
+                        .inform();
+        watchedPods = client.pods().inNamespace(namespace).inform();
         steps = Thread.ofVirtual().start(this::run);
     }
 
@@ -74,13 +86,13 @@ final class StatefulSetController implements AutoCloseable {
                 stepsUntilOthers = STEPS_FOR_ONE_OF_OTHERS;
             }
             List<StatefulSet> sets =
-                    client.apps()
-                            .statefulSets()
-                            .inNamespace(namespace)
-                            .withLabel(Labels.NETWORK, "testnet")
-                            .list()
-                            .getItems();
-            sets.forEach(this::follow);
+                    watchedSets.getStore().list().stream()
+                            .sorted(Comparator.comparing(this::masternode))
+                            .toList();
+            sets.stream()
+                    .filter(set -> !isSettled(set))
+                    .flatMap(set -> Stream.ofNullable(client.resource(set).get()))
+                    .forEach(this::follow);
             stopOthers(sets);
         } catch (KubernetesClientException e) {
             System.out.println("[scripted controller] tries again: " + e.getMessage());
@@ -100,6 +112,19 @@ final class StatefulSetController implements AutoCloseable {
 
     private String masternode(StatefulSet set) {
         return Labels.find(set, Labels.MASTERNODE).orElse("");
+    }
+
+    /** By what the watches tell, which costs no request. They may lag, so whoever acts reads anew. */
+    private boolean isSettled(StatefulSet set) {
+        Pod pod =
+                watchedPods
+                        .getStore()
+                        .getByKey(namespace + "/" + set.getMetadata().getName() + "-0");
+        return pod != null
+                && pod.getMetadata().getDeletionTimestamp() == null
+                && set.getSpec().getReplicas() > 0
+                && !(isRolling(set) && !isOfTemplate(pod, set))
+                && isSame(pod.getStatus(), status(nodes.masternode(masternode(set))));
     }
 
     private void follow(StatefulSet set) {
@@ -252,6 +277,9 @@ final class StatefulSetController implements AutoCloseable {
                         .withName("node")
                         .withImage("image")
                         .withImageID("id")
+                        // As the API server stores it.
+                        .withNewLastState()
+                        .endLastState()
                         .withReady(masternode.ready())
                         .withRestartCount(
                                 masternode.instance().map(one -> one.restarts()).orElse(0));
@@ -312,6 +340,8 @@ final class StatefulSetController implements AutoCloseable {
 
     @Override
     public void close() {
+        watchedSets.close();
+        watchedPods.close();
         steps.interrupt();
         try {
             steps.join();
