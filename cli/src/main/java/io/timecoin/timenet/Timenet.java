@@ -3,13 +3,20 @@ package io.timecoin.timenet;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.timenet.bench.BenchCommand;
 import io.timecoin.timenet.command.TimenetCommand;
+import io.timecoin.timenet.local.Rehearsal;
+import java.io.IOException;
 import picocli.CommandLine;
 
 /** The command line {@code timenet}. */
 public final class Timenet {
     private Timenet() {}
 
-    public static void main(String[] arguments) {
+    /** With the property {@code timenet.rehearsal}, which the launcher sets after a build, it only rehearses. */
+    public static void main(String[] arguments) throws IOException {
+        if (Boolean.getBoolean("timenet.rehearsal")) {
+            Rehearsal.run(Machine.ofProcess(), Timenet::run);
+            System.exit(0);
+        }
         System.exit(run(Machine.ofProcess(), arguments));
     }
 

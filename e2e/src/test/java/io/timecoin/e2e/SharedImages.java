@@ -1,6 +1,5 @@
 package io.timecoin.e2e;
 
-import io.timecoin.cli.machine.Directories;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.container.ImageArchives;
@@ -18,14 +17,7 @@ public final class SharedImages {
 
     /** This machine with folders of its own: images of this build, and nothing of the user's clusters. */
     public static Machine machine() {
-        Machine user = Machine.ofProcess();
-        Path own = Path.of("target", "timenet").toAbsolutePath();
-        return new Machine(
-                new Directories(own.resolve("state"), own.resolve("data")),
-                user.java(),
-                user.checkout(),
-                user.clock(),
-                user.terminal());
+        return Machine.ofProcess().in(Path.of("target", "timenet").toAbsolutePath());
     }
 
     /** Where images of this build are kept, and what many of them share. */

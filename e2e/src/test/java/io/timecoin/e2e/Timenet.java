@@ -39,7 +39,6 @@ public final class Timenet {
     /** Far more than any command takes on a busy machine. */
     private static final long LIMIT_MINUTES = 10;
 
-    private final Path home = Path.of(System.getProperty("timenet.home", ".")).toAbsolutePath();
     private final Path folder;
 
     /** Keeps the block of ports from other tests: no node uses the first one. */
@@ -71,12 +70,12 @@ public final class Timenet {
 
     /** A page of the manual. */
     Path page(String name) {
-        return home.resolve("docs").resolve(name);
+        return Launcher.HOME.resolve("docs").resolve(name);
     }
 
     /** The file of the default network. */
     public Path testnet() {
-        return home.resolve("manifests/networks/testnet.yaml");
+        return Launcher.HOME.resolve("manifests/networks/testnet.yaml");
     }
 
     /** The HTTP address of the masternode in a slot, in the order of the file. */
@@ -92,7 +91,8 @@ public final class Timenet {
 
     /** Lays down what a release left in these folders: a network, and a wallet that has coins in it. */
     void restoreReleased() throws IOException {
-        Path archive = home.resolve("node-image/node/src/test/resources/released/network.tar.gz");
+        Path archive =
+                Launcher.HOME.resolve("node-image/node/src/test/resources/released/network.tar.gz");
         Process tar =
                 new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", folder.toString())
                         .redirectErrorStream(true)
@@ -173,22 +173,9 @@ public final class Timenet {
 
     private Process start(Class<?> program, String[] arguments) {
         List<String> command = new ArrayList<>(prefix);
-        command.addAll(command(program));
+        command.addAll(Launcher.command(program));
         command.addAll(List.of(arguments));
         return start(new ProcessBuilder(command));
-    }
-
-    private List<String> command(Class<?> program) {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-Dtimenet.home=" + home,
-                "-cp",
-                home.resolve("cli/target/lib") + "/*",
-                program.getName());
     }
 
     private Process start(ProcessBuilder builder) {
@@ -208,7 +195,8 @@ public final class Timenet {
         try {
             if (!Files.exists(checkout)) {
                 Files.createDirectories(checkout);
-                Files.createSymbolicLink(checkout.resolve("manifests"), home.resolve("manifests"));
+                Files.createSymbolicLink(
+                        checkout.resolve("manifests"), Launcher.HOME.resolve("manifests"));
                 launcher(checkout.resolve("timenet"), io.timecoin.timenet.Timenet.class);
                 launcher(checkout.resolve("time-cli"), TimeCli.class);
             }
@@ -225,7 +213,7 @@ public final class Timenet {
 
     /** The real one would build the project first, which is being built. */
     private void launcher(Path file, Class<?> program) throws IOException {
-        String command = "'" + String.join("' '", command(program)) + "'";
+        String command = "'" + String.join("' '", Launcher.command(program)) + "'";
         Files.writeString(file, "#!/bin/sh\nexec " + command + " \"$@\"\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }

@@ -1,12 +1,10 @@
 package io.timecoin.cli.machine;
 
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Sha256;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /** Tells sets of files apart by their names, sizes and times, as the JVM does with the jars of a cache. */
@@ -33,17 +31,6 @@ public final class Fingerprint {
             content.append('\n');
         }
         others.forEach(text -> content.append(text).append('\n'));
-        return hash(content.toString());
-    }
-
-    private static String hash(String text) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, DIGITS);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.hash(Bytes.utf8(content.toString())).toHex().substring(0, DIGITS);
     }
 }

@@ -30,6 +30,16 @@ public record Machine(
                 terminal);
     }
 
+    /** This machine with its state and data in a folder apart; what commands print there is no result of this one. */
+    public Machine in(Path folder) {
+        return new Machine(
+                new Directories(folder.resolve("state"), folder.resolve("data")),
+                java,
+                checkout,
+                clock,
+                new Terminal(terminal.err(), terminal.err(), false));
+    }
+
     public Networks networks() {
         return new Networks(directories.networks());
     }

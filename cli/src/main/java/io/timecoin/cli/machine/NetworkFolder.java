@@ -1,5 +1,6 @@
 package io.timecoin.cli.machine;
 
+import io.timecoin.cli.CommandException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -8,11 +9,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The folder of one network: what is wanted, what was seen, and the folders of its masternodes. */
 public record NetworkFolder(Path path) {
+    /** Commands hold the lock for a moment, an image build for longer. */
+    private static final Duration LOCK_PATIENCE = Duration.ofSeconds(30);
+
     public String name() {
         return path.getFileName().toString();
     }
@@ -97,6 +102,19 @@ public record NetworkFolder(Path path) {
     /** Held by a command while it changes what is wanted. */
     public Path commandLock() {
         return path.resolve("command.lock");
+    }
+
+    /**
+     * Lets one command at a time change the network.
+     *
+     * @throws CommandException if another one does not end soon
+     */
+    public StateLock takeCommandLock() {
+        return StateLock.take(commandLock(), LOCK_PATIENCE)
+                .orElseThrow(() ->
+                        CommandException.failed(
+                                "another timenet command is changing network %s; try again when it is done"
+                                        .formatted(name())));
     }
 
     /** The key that the coins of a test network belong to, in PEM. */

@@ -61,7 +61,7 @@ final class BareNodes implements AutoCloseable {
                                 peers.stream()
                                         .map("{address: \"127.0.0.1:%d\"}"::formatted)
                                         .toList()));
-        Process process =
+        ProcessBuilder builder =
                 new ProcessBuilder(
                                 image.command(
                                         machine.java(),
@@ -69,8 +69,9 @@ final class BareNodes implements AutoCloseable {
                         .directory(folder.toFile())
                         .redirectInput(new File("/dev/null"))
                         .redirectErrorStream(true)
-                        .redirectOutput(log(name).toFile())
-                        .start();
+                        .redirectOutput(log(name).toFile());
+        builder.environment().putAll(image.environment());
+        Process process = builder.start();
         processes.add(process);
         return process;
     }

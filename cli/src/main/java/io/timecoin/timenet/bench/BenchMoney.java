@@ -1,13 +1,10 @@
 package io.timecoin.timenet.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Format;
 import io.timecoin.cli.machine.Machine;
+import io.timecoin.timenet.image.Image;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,10 +15,7 @@ import picocli.CommandLine.Option;
                 "Puts the default network of this machine under load: a steady one, one as high as"
                         + " it goes, and a burst; then gives it many coins. Prints medians. About"
                         + " four minutes a round.")
-final class BenchMoney implements Callable<Integer> {
-    private static final String IMAGE = "time-node:1.0.0";
-
-    private final Machine machine;
+final class BenchMoney extends Benchmark {
 
     @Option(
             names = "--rounds",
@@ -45,17 +39,12 @@ final class BenchMoney implements Callable<Integer> {
                             + " committedPerSecond and latencyMillis.median.")
     private Optional<Path> beside = Optional.empty();
 
-    @Option(
-            names = {"-o", "--output"},
-            description = "text or json.")
-    private Format format = Format.TEXT;
-
     BenchMoney(Machine machine) {
-        this.machine = machine;
+        super(machine);
     }
 
     @Override
-    public Integer call() throws Exception {
+    void measure(SeparateMachine apart) throws Exception {
         if (rounds < 0 || coins < 0 || rounds + coins == 0) {
             throw CommandException.badInput(
                     "--rounds and --coins must be 0 or more, and one of them more than 0");
@@ -63,23 +52,19 @@ final class BenchMoney implements Callable<Integer> {
         if (beside.isPresent() && rounds == 0) {
             throw CommandException.badInput("--beside needs rounds: --rounds must be 1 or more");
         }
-        Samples samples = new Samples();
+
         Optional<PeerRound> peer = beside.map(program -> new PeerRound(program, samples));
-        try (SeparateMachine apart = SeparateMachine.of(machine)) {
-            apart.buildImages(List.of(IMAGE));
-            for (int i = 1; i <= rounds; i++) {
-                machine.terminal().say("round " + i + " of " + rounds);
-                new MoneyRound(apart, samples).run();
-                if (peer.isPresent()) {
-                    peer.get().run();
-                }
+        Image image = apart.image(IMAGE);
+        for (int i = 1; i <= rounds; i++) {
+            announce(i, rounds);
+            new MoneyRound(apart, samples).run();
+            if (peer.isPresent()) {
+                peer.get().run();
             }
-            for (int i = 0; coins > 0 && i < Math.max(1, rounds); i++) {
-                machine.terminal().say("making " + coins + " coins");
-                new ManyCoins(apart, IMAGE, samples).run(coins);
-            }
-            samples.print(format, machine.terminal());
         }
-        return ExitCode.OK.number();
+        for (int i = 0; coins > 0 && i < Math.max(1, rounds); i++) {
+            machine.terminal().say("making " + coins + " coins");
+            new ManyCoins(apart, image, samples).run(coins);
+        }
     }
 }

@@ -1,15 +1,12 @@
 package io.timecoin.timenet.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Format;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.timenet.command.PlaceOption;
 import io.timecoin.timenet.kubernetes.ClusterPlace;
 import io.timecoin.timenet.place.Place;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,13 +21,12 @@ import picocli.CommandLine.Option;
             "API writes leave out the Lease, which a leader renews all the time; the height of a chain"
                     + " that moves is told every ten seconds, and counted apart."
         })
-final class BenchRollout implements Callable<Integer> {
+final class BenchRollout extends Benchmark {
     /** Fewer make no wave of two. */
     private static final int FEWEST = 6;
 
     private static final int MOST = 30;
 
-    private final Machine machine;
     @Mixin private final PlaceOption on = new PlaceOption();
 
     @Option(
@@ -39,29 +35,18 @@ final class BenchRollout implements Callable<Integer> {
             description = "Size of the larger network, 6 to 30. Default: ${DEFAULT-VALUE}.")
     private int masternodes = FEWEST;
 
-    @Option(
-            names = {"-o", "--output"},
-            description = "text or json.")
-    private Format format = Format.TEXT;
-
     BenchRollout(Machine machine) {
-        this.machine = machine;
+        super(machine);
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    void measure(SeparateMachine separate) throws IOException, InterruptedException {
         if (masternodes < FEWEST || masternodes > MOST) {
             throw CommandException.badInput(
                     "--masternodes must be %d to %d".formatted(FEWEST, MOST));
         }
-        try (SeparateMachine apart = SeparateMachine.of(machine)) {
-            measure(commandsOf(apart), apart.folder()).print(format, machine.terminal());
-        }
-        return ExitCode.OK.number();
-    }
-
-    private Samples measure(Machine apart, Path folder) throws IOException, InterruptedException {
-        Samples samples = new Samples();
+        Machine apart = commandsOf(separate);
+        Path folder = separate.folder();
         try (Place place = on.open(apart)) {
             BenchNetwork four = new BenchNetwork(apart, on, place, folder, 4);
             machine.terminal().say("a network of 4: start and upgrade");
@@ -78,7 +63,6 @@ final class BenchRollout implements Callable<Integer> {
             larger.takeDown();
         }
         samples.addAll(RolloutMeasures.PLANNER, PlannerBench.millis());
-        return samples;
     }
 
     /** On this machine in folders of its own; a cluster and its images are those that the user has. */

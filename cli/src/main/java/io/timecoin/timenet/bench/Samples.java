@@ -103,4 +103,9 @@ final class Samples {
                 ? sorted.get(middle)
                 : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
+
+    /** @param start on the clock of {@link System#nanoTime()} */
+    static double secondsSince(long start) {
+        return (System.nanoTime() - start) / 1e9;
+    }
 }

@@ -5,6 +5,8 @@ import static io.timecoin.timenet.bench.Aim.atMost;
 /** What the benchmark of a network's start measures. */
 final class StartMeasures {
     static final Measure UP = new Measure("timenet up to Running", "s", atMost(4));
+    static final Measure HELP =
+            new Measure("timenet --help, as a process of its own", "ms", atMost(300));
     static final Measure COMMAND =
             new Measure("timenet status, as a process of its own", "ms", atMost(300));
     static final Measure NODE_START =

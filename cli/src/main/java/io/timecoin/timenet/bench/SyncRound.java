@@ -22,7 +22,6 @@ import java.util.function.BooleanSupplier;
  * @param blocks of the chain
  */
 record SyncRound(Machine machine, Image image, Path folder, int blocks, Samples samples) {
-    private static final double NANOS_PER_SECOND = 1e9;
 
     /** A tenth of the rate that is aimed at. */
     private static final Duration LIMIT = Duration.ofMinutes(6);
@@ -38,7 +37,7 @@ record SyncRound(Machine machine, Image image, Path folder, int blocks, Samples 
             long first = height(client, ports);
             long start = System.nanoTime();
             await(() -> height(client, ports) >= blocks, fetching);
-            double seconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
+            double seconds = Samples.secondsSince(start);
             samples.add(NodeMeasures.SYNC, (blocks - first) / seconds);
             await(() -> isSynced(client, ports), fetching);
             ProcessFigures.residentMegabytes(fetching.toHandle())

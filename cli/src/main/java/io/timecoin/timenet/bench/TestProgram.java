@@ -28,6 +28,11 @@ final class TestProgram {
                 machine.java().toString(),
                 "-XX:+UseSerialGC",
                 "-Xmx3g",
+                // As the launcher runs the simulator.
+                "-XX:+UseCompactObjectHeaders",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseTransparentHugePages",
+                "-Xlog:pagesize=off",
                 "--enable-native-access=ALL-UNNAMED",
                 "-Djava.library.path=" + modules.resolve("node/target/native"),
                 "-cp",

@@ -9,7 +9,6 @@ import io.timecoin.timenet.container.ImageArchives;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.local.ImageSource;
-import io.timecoin.timenet.local.ImageUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -194,7 +193,7 @@ final class ImageBuildCommand implements Callable<Integer> {
 
     /** A masternode that crashes comes back as it was: the image that it runs must not change under it. */
     private void requireUnused(ImageReference name) {
-        List<String> users = ImageUse.usersOf(name, machine.networks());
+        List<String> users = new ImageSource(machine).usersOf(name);
         if (!users.isEmpty()) {
             throw CommandException.failed(
                     name

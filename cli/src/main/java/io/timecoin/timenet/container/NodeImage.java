@@ -31,7 +31,7 @@ final class NodeImage {
                 name,
                 "TIME Coin masternode",
                 image.manifest().commit(),
-                image.manifest().environment(),
+                image.environment(),
                 image.javaArguments(ContainerImage.FOLDER),
                 RUN,
                 PORTS,

@@ -5,6 +5,8 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +31,15 @@ public record Image(ImageManifest manifest, Path folder) {
     /** Where its trained cache is, if it has one. */
     public Path cache() {
         return folder.resolve(CACHE);
+    }
+
+    /** Variables that its nodes see, unless their pool says otherwise. */
+    public Map<String, String> environment() {
+        // Else glibc keeps freed memory for each thread, and the store's write buffers.
+        Map<String, String> environment =
+                new TreeMap<>(Map.of("MALLOC_ARENA_MAX", "2", "MALLOC_MMAP_THRESHOLD_", "131072"));
+        environment.putAll(manifest.environment());
+        return environment;
     }
 
     /** The command that runs the node with these arguments. */

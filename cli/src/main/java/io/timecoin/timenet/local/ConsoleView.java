@@ -55,7 +55,7 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
     @Override
     public void change(NetworkChange change) throws IOException, RefusedException {
         NetworkFolder folder = network.folder();
-        try (StateLock _ = CommandLock.take(folder)) {
+        try (StateLock _ = folder.takeCommandLock()) {
             network.abandoned()
                     .ifPresent(why -> {
                         throw CommandException.notFound(why);

@@ -2,6 +2,10 @@ package io.timecoin.timenet.local;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.machine.NetworkFolder;
+import io.timecoin.cli.machine.NodeFolder;
+import io.timecoin.cli.machine.ProcessRecord;
+import io.timecoin.cli.machine.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.Image;
@@ -10,6 +14,7 @@ import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.image.TrainedCaches;
 import io.timecoin.timenet.image.Training;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,5 +64,24 @@ public record ImageSource(Machine machine) {
                         training,
                         machine.clock())
                 .build(name, settings);
+    }
+
+    /** The masternodes that run an image now, as {@code network/masternode}. */
+    public List<String> usersOf(ImageReference image) {
+        return machine.networks().all().stream()
+                .flatMap(network ->
+                        network.nodes().stream()
+                                .filter(node -> runs(network, node, image))
+                                .map(node -> network.name() + "/" + node.name()))
+                .toList();
+    }
+
+    private static boolean runs(NetworkFolder network, NodeFolder node, ImageReference image) {
+        return node.running()
+                .flatMap(_ -> node.process())
+                .map(ProcessRecord::revision)
+                .flatMap(id -> StateFiles.read(network.revision(id), RevisionTemplate.class))
+                .filter(template -> ImageReference.parse(template.image()).equals(image))
+                .isPresent();
     }
 }

@@ -118,7 +118,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
         }
     }
 
-    private LocalPlatform platform() {
+    LocalPlatform platform() {
         NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(machine), machine.java());
         return new LocalPlatform(folder, processes, ports(), machine.clock());
     }
@@ -164,7 +164,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
 
     @Override
     public void change(TimeNetwork wanted) throws IOException {
-        try (StateLock _ = CommandLock.take(folder)) {
+        try (StateLock _ = folder.takeCommandLock()) {
             if (!isSupervised()) {
                 throw CommandException.notFound(
                         "network " + name() + " is down; timenet up brings it up");
@@ -259,7 +259,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
 
     @Override
     public String takeDown(boolean data) {
-        try (StateLock _ = CommandLock.take(folder);
+        try (StateLock _ = folder.takeCommandLock();
                 StateLock _ = new SupervisorProcess(folder).replace()) {
             end(folder.allNodes());
             if (data) {

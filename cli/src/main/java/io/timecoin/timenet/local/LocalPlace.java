@@ -49,7 +49,7 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
         }
         boolean changed;
         boolean wasUp;
-        try (StateLock _ = CommandLock.take(folder)) {
+        try (StateLock _ = folder.takeCommandLock()) {
             wasUp = new SupervisorProcess(folder).running().isPresent();
             changed = prepare(folder, applied, source);
             new SupervisorProcess(folder).ensure(machine);
@@ -66,7 +66,7 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
         Optional<PlacedNetwork> known = find(name);
         if (known.isPresent()) {
             NetworkFolder folder = machine.networks().network(known.get().name());
-            try (StateLock _ = CommandLock.take(folder)) {
+            try (StateLock _ = folder.takeCommandLock()) {
                 TimeNetwork wanted = known.get().desired();
                 String image = KeptImage.current(wanted, folder.status());
                 new ImageSource(machine).require(ImageReference.parse(image));
@@ -128,13 +128,13 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
     /** Checks, makes what is missing, then stores what is wanted: until then nothing has changed. */
     private boolean prepare(NetworkFolder folder, TimeNetwork applied, String source)
             throws IOException {
-        Documents documents = new Documents();
         Optional<TimeNetwork> old = folder.desired();
+        TimeNetwork wanted = applied;
         if (old.isPresent()) {
+            Documents documents = new Documents();
             documents.checkChange(old.get(), applied, source);
+            wanted = keepingUpgrade(documents, folder, applied, old.get());
         }
-        TimeNetwork wanted =
-                old.map(known -> keepingUpgrade(documents, folder, applied, known)).orElse(applied);
         new ImageSource(machine).require(ImageReference.parse(wanted.getSpec().image()));
         advertise(folder);
         NetworkFiles creation = new NetworkFiles(machine, folder);

@@ -173,7 +173,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         ProcessBuilder builder = new ProcessBuilder(command);
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(INHERITED);
-        environment.putAll(image.manifest().environment());
+        environment.putAll(image.environment());
         environment.putAll(template.environmentOf(assignment.pool()));
         return builder;
     }

@@ -7,17 +7,21 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The class path of this program, kept apart for supervisors: they run for weeks, and the next build of the checkout
  * would pull the jars from under them.
  *
  * @param id changes with the content
+ * @param cache its classes as Java keeps them ready, where a {@link Rehearsal} has left them
  */
-public record Program(String id, List<Path> classPath) {
+public record Program(String id, List<Path> classPath, Optional<Path> cache) {
     /** What this process runs, in place. */
     public static Program running() throws IOException {
         List<Path> classPath =
@@ -25,7 +29,11 @@ public record Program(String id, List<Path> classPath) {
                         .map(Path::of)
                         .map(Path::toAbsolutePath)
                         .toList();
-        return new Program(Fingerprint.of(classPath, List.of()), classPath);
+        Optional<Path> cache =
+                Optional.ofNullable(System.getProperty("timenet.cache"))
+                        .map(Path::of)
+                        .filter(Files::isRegularFile);
+        return new Program(Fingerprint.of(classPath, List.of()), classPath, cache);
     }
 
     /** A copy in a folder of programs. Classes that stand in no jar, as in tests, are used where they are. */
@@ -37,13 +45,19 @@ public record Program(String id, List<Path> classPath) {
         if (!Files.isDirectory(installed)) {
             Files.createDirectories(programs);
             Path copying = Files.createTempDirectory(programs, ".copying-");
-            for (Path jar : classPath) {
-                Files.copy(jar, copying.resolve(jar.getFileName()));
+            for (Path file : Stream.concat(classPath.stream(), cache.stream()).toList()) {
+                // A cache holds for jars of the same age only.
+                Files.copy(
+                        file,
+                        copying.resolve(file.getFileName()),
+                        StandardCopyOption.COPY_ATTRIBUTES);
             }
             StateFiles.moveOnce(copying, installed);
         }
         return new Program(
-                id, classPath.stream().map(jar -> installed.resolve(jar.getFileName())).toList());
+                id,
+                classPath.stream().map(jar -> installed.resolve(jar.getFileName())).toList(),
+                cache.map(file -> installed.resolve(file.getFileName())));
     }
 
     /** Removes the copies of other builds, but for those that a process runs, of whichever state folder. */

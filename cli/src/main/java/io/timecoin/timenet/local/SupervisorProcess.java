@@ -31,7 +31,7 @@ public record SupervisorProcess(NetworkFolder network) {
                     "-Xmx96m",
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
-                    "-Xshare:auto",
+                    "-Xlog:aot=off",
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow");
 
@@ -77,6 +77,7 @@ public record SupervisorProcess(NetworkFolder network) {
         List<String> command = new ArrayList<>(detached());
         command.add(java.toString());
         command.addAll(JVM_FLAGS);
+        program.cache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
         command.addAll(List.of("-cp", program.classPathText(), "io.timecoin.timenet.Timenet"));
         command.addAll(List.of("supervise", network.name(), program.id()));
         ProcessBuilder builder =

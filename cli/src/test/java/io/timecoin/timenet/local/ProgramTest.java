@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +23,20 @@ class ProgramTest {
         assertThat(installed.classPath())
                 .containsExactly(programs().resolve("one").resolve("one.jar"))
                 .allSatisfy(jar -> assertThat(jar).hasContent("code of one"));
+    }
+
+    @Test
+    void aCopyHasTheCacheAndJarsOfTheAgeThatItWasMadeFor() throws IOException {
+        FileTime built = FileTime.fromMillis(1_000_000);
+        Path jar = Files.setLastModifiedTime(program("one").classPath().getFirst(), built);
+        Path cache = Files.writeString(folder.resolve("classes.aot"), "ready");
+
+        Program installed =
+                new Program("one", List.of(jar), Optional.of(cache)).installedIn(programs());
+        Files.delete(cache);
+
+        assertThat(installed.cache().orElseThrow()).hasContent("ready");
+        assertThat(Files.getLastModifiedTime(installed.classPath().getFirst())).isEqualTo(built);
     }
 
     @Test
@@ -48,14 +64,14 @@ class ProgramTest {
 
     @Test
     void classesInFoldersAreUsedWhereTheyAre() throws IOException {
-        Program inPlace = new Program("id", List.of(folder));
+        Program inPlace = new Program("id", List.of(folder), Optional.empty());
 
         assertThat(inPlace.installedIn(programs())).isEqualTo(inPlace);
     }
 
     private Program program(String id) throws IOException {
         Path jar = Files.writeString(folder.resolve(id + ".jar"), "code of " + id);
-        return new Program(id, List.of(jar));
+        return new Program(id, List.of(jar), Optional.empty());
     }
 
     private Path programs() {

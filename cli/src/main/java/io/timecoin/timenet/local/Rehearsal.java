@@ -1,0 +1,65 @@
+package io.timecoin.timenet.local;
+
+import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.machine.NetworkFolder;
+import io.timecoin.cli.machine.PortBlock;
+import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.operator.platform.NodeClient;
+import io.timecoin.operator.rollout.network.Health;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Does once what commands and supervisors do, so that Java can keep the classes for it ready. Its network is in
+ * temporary folders and has no image, so no masternode starts.
+ */
+public final class Rehearsal {
+    private static final List<String> COMMANDS =
+            List.of("--help", "ls", "status", "status -o json", "plan", "image ls");
+
+    private Rehearsal() {}
+
+    /** Rehearses with a program that runs one command on a machine. */
+    public static void run(Machine user, BiConsumer<Machine, String[]> program) throws IOException {
+        Path folder = Files.createTempDirectory("timenet-rehearsal-");
+        try {
+            Machine machine = user.in(folder);
+            NetworkFolder network = create(machine);
+            supervise(machine, network);
+            COMMANDS.forEach(command -> program.accept(machine, command.split(" ", -1)));
+        } finally {
+            StateFiles.deleteTree(folder);
+        }
+    }
+
+    private static NetworkFolder create(Machine machine) throws IOException {
+        TimeNetwork wanted =
+                TimeNetworkCodec.parse(
+                        Files.readString(
+                                machine.requireCheckout()
+                                        .resolve("manifests/networks/testnet.yaml")));
+        NetworkFolder network = machine.networks().network(wanted.getMetadata().getName());
+        new NetworkFiles(machine, network)
+                .create(wanted, Optional.of(PortBlock.anyFree(PortBlock.SLOTS).base()));
+        new DesiredState(machine, network).store(wanted);
+        return network;
+    }
+
+    private static void supervise(Machine machine, NetworkFolder network) throws IOException {
+        new SupervisorProcess(network).recordSelf(Program.running().id());
+        try (LocalPlatform platform = new LocalNetwork(machine, network).platform();
+                ServedConsole _ = ServedConsole.start(machine, network);
+                NodeClient client = new NodeClient(machine.clock())) {
+            new Supervisor(network, platform, machine.clock()).pass();
+            // The console stands in for a node: any answer takes the same way.
+            ServedConsole.address(network).ifPresent(address -> client.ask(address, ""));
+            Health.ofAnswer("{}", machine.clock().instant(), "");
+        }
+    }
+}

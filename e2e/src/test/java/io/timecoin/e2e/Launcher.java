@@ -1,0 +1,62 @@
+package io.timecoin.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Starts the programs of this build as {@code ./timenet} does, which would build the project first. */
+final class Launcher {
+    static final Path HOME = Path.of(System.getProperty("timenet.home", ".")).toAbsolutePath();
+
+    private static final Path CACHE = rehearse();
+
+    private Launcher() {}
+
+    static List<String> command(Class<?> program) {
+        return command(program, "-XX:AOTCache=" + CACHE, "-Dtimenet.cache=" + CACHE);
+    }
+
+    private static List<String> command(Class<?> program, String cacheFlag, String property) {
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx256m",
+                "-Xlog:aot=off",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                cacheFlag,
+                property,
+                "-Dtimenet.home=" + HOME,
+                "-cp",
+                HOME.resolve("cli/target/lib") + "/*",
+                program.getName());
+    }
+
+    private static Path rehearse() {
+        Path cache = Path.of("target", "classes.aot").toAbsolutePath();
+        Path log = cache.resolveSibling("rehearsal.log");
+        List<String> command =
+                command(
+                        io.timecoin.timenet.Timenet.class,
+                        "-XX:AOTCacheOutput=" + cache,
+                        "-Dtimenet.rehearsal=true");
+        try {
+            Process rehearsal =
+                    new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(log.toFile())
+                            .start();
+            assertThat(rehearsal.onExit().join().exitValue())
+                    .as("the rehearsal; see %s", log)
+                    .isZero();
+            assertThat(cache).isNotEmptyFile();
+            return cache;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
