@@ -154,11 +154,6 @@ final class DatabaseOptions implements AutoCloseable {
                     .setMaxBytesForLevelMultiplier(LEVEL_GROWTH)
                     .setArenaBlockSize(BUFFER_PIECE)
                     .setTargetFileSizeBase(FILE_BYTES)
-                    // A new file is merged within seconds.
-                    .setCompressionPerLevel(
-                            List.of(
-                                    CompressionType.NO_COMPRESSION,
-                                    CompressionType.LZ4_COMPRESSION))
                     // Most of what a payment asks for is not there: its lock, its certificate.
                     .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER)
                     .setMemtableWholeKeyFiltering(true);
