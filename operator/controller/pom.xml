@@ -136,6 +136,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Each new client wraps the key of the tests' own API server, in memory: 10,000 rounds by default. -->
+            <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -73,8 +73,7 @@ class LocalPlatformTest {
 
     @AfterEach
     void endProcesses() {
-        network.nodes().forEach(NodeProcesses::kill);
-        network.nodes().forEach(node -> NodeProcesses.end(node, Instant.now()));
+        TestNetworks.killAll(network);
         platform.close();
     }
 

@@ -9,14 +9,10 @@ import io.timecoin.cli.machine.Directories;
 import io.timecoin.cli.machine.FreePorts;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
 import io.timecoin.cli.machine.PortBlock;
 import io.timecoin.cli.machine.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
-import io.timecoin.crds.v1alpha1.status.StableRevision;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.Revision;
 import io.timecoin.timenet.Timenet;
 import io.timecoin.timenet.image.ImageStore;
 import java.io.ByteArrayOutputStream;
@@ -68,14 +64,7 @@ class PlanTest {
         new Preparation(network, ports).prepare(wanted);
         new DesiredState(machine, network).store(wanted);
         network.setApplied(wanted);
-        Revision revision = Revision.of(wanted.getSpec());
-        for (NodeFolder node : network.nodes()) {
-            node.assign(node.assignment().orElseThrow().withRevision(revision.id()));
-        }
-        network.setStatus(
-                TimeNetworkStatus.builder()
-                        .stable(new StableRevision(revision.id(), revision.image()))
-                        .build());
+        TestNetworks.leaveAsRolledOut(network, wanted);
     }
 
     @Test

@@ -8,14 +8,10 @@ import io.timecoin.cli.machine.NodeFolder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.Phase;
-import io.timecoin.crds.v1alpha1.status.StableRevision;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.Revision;
 import io.timecoin.timenet.image.ImageStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,20 +42,12 @@ class SupervisorTest {
         FakeImages.add(images, "time-node:1.0.0", Map.of(), folder);
         TimeNetwork wanted = TimeNetworkCodec.parse(TestNetworks.YAML);
         new Preparation(network, platform.ports()).prepare(wanted);
-        Revision revision = Revision.of(wanted.getSpec());
-        for (NodeFolder node : network.nodes()) {
-            node.assign(node.assignment().orElseThrow().withRevision(revision.id()));
-        }
-        network.setStatus(
-                TimeNetworkStatus.builder()
-                        .stable(new StableRevision(revision.id(), revision.image()))
-                        .build());
+        TestNetworks.leaveAsRolledOut(network, wanted);
     }
 
     @AfterEach
     void endProcesses() {
-        network.nodes().forEach(NodeProcesses::kill);
-        network.nodes().forEach(node -> NodeProcesses.end(node, Instant.now()));
+        TestNetworks.killAll(network);
         platform.close();
     }
 

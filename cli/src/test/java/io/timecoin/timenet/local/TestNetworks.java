@@ -1,7 +1,13 @@
 package io.timecoin.timenet.local;
 
+import io.timecoin.cli.machine.NetworkFolder;
+import io.timecoin.cli.machine.NodeFolder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.Revision;
+import java.time.Instant;
 
 /** Networks to test with. */
 public final class TestNetworks {
@@ -31,5 +37,22 @@ public final class TestNetworks {
     /** That network with an image. */
     public static TimeNetwork withImage(String image) {
         return TimeNetworkCodec.parse(YAML.replace("time-node:1.0.0", image));
+    }
+
+    /** What a complete rollout leaves in the folder of a prepared network. */
+    static void leaveAsRolledOut(NetworkFolder network, TimeNetwork wanted) {
+        Revision revision = Revision.of(wanted.getSpec());
+        for (NodeFolder node : network.nodes()) {
+            node.assign(node.assignment().orElseThrow().withRevision(revision.id()));
+        }
+        network.setStatus(
+                TimeNetworkStatus.builder()
+                        .stable(new StableRevision(revision.id(), revision.image()))
+                        .build());
+    }
+
+    static void killAll(NetworkFolder network) {
+        network.nodes().forEach(NodeProcesses::kill);
+        network.nodes().forEach(node -> NodeProcesses.end(node, Instant.now()));
     }
 }
