@@ -91,6 +91,8 @@ record AuxiliaryResources(
     private Optional<Finding> placement() {
         Names names = new Names(network.getMetadata().getName());
         return Optional.ofNullable(stored.chain())
-                .flatMap(chain -> Placement.of(names, cluster, operator.observer().hosts(), chain).judge(new Quorum(Math.max(1, chain.members()))));
+                .flatMap(chain ->
+                        Placement.of(names, cluster, operator.observer().hosts(), chain)
+                                .judge(new Quorum(Math.max(1, chain.members()))));
     }
 }

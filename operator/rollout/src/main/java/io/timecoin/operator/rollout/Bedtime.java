@@ -48,7 +48,10 @@ final class Bedtime {
             } else if (isNeeded && pass.active().isPresent()) {
                 refused.put(name, "a rollout is in progress");
             } else if (isNeeded && spare <= 0) {
-                refused.put(name, "the quorum cannot tolerate losing another voter; " + Budget.words(network));
+                refused.put(
+                        name,
+                        "the quorum cannot tolerate losing another voter; "
+                                + Budget.words(network));
             } else {
                 spare -= isNeeded ? 1 : 0;
                 asleep.add(name);

@@ -281,8 +281,7 @@ public final class Forecast {
         those(ScalingStep.LEAVING)
                 .map(expected -> expected.masternode().name())
                 .forEach(name ->
-                        permanent.add(
-                                name + " is deregistered: it must register again to return"));
+                        permanent.add(name + " is deregistered: it must register again to return"));
         return permanent;
     }
 }

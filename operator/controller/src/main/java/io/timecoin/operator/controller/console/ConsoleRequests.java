@@ -119,8 +119,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
                                     .build(),
                             patch.toString());
         } catch (KubernetesClientException e) {
-            throw new RefusedException(
-                    "the API server rejected the change: " + e.getMessage(), e);
+            throw new RefusedException("the API server rejected the change: " + e.getMessage(), e);
         }
     }
 

@@ -76,7 +76,8 @@ public final class Repair {
             return Optional.of(last);
         }
         applier.delete(job);
-        return asked.map(next -> new RepairStatus(next, RepairStep.WAITING, "the previous Job to be deleted"));
+        return asked.map(next ->
+                new RepairStatus(next, RepairStep.WAITING, "the previous Job to be deleted"));
     }
 
     private RepairStatus begin(String text, TimeNetworkStatus decided) throws IncidentException {

@@ -1,9 +1,9 @@
 package io.timecoin.operator.controller.observe;
 
-import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -34,7 +34,7 @@ public record Placement(List<Optional<Site>> sites) {
                         .filter(set -> set.getSpec().getReplicas() > 0)
                         .flatMap(set -> MasternodeStatefulSet.identity(set).stream())
                         .filter(masternode -> masternode.tier() != Tier.NONE)
-.filter(masternode -> !isStandby(chain, masternode.name()))
+                        .filter(masternode -> !isStandby(chain, masternode.name()))
                         .map(masternode ->
                                 cluster.find(Pod.class, names.pod(masternode.name()))
                                         .map(PodFacts::new)
@@ -51,7 +51,9 @@ public record Placement(List<Optional<Site>> sites) {
     }
 
     static boolean isStandby(ChainStatus chain, String masternode) {
-        return chain.seats() != null && chain.seats().waiting().stream().anyMatch(one -> one.here() && masternode.equals(one.name()));
+        return chain.seats() != null
+                && chain.seats().waiting().stream()
+                        .anyMatch(one -> one.here() && masternode.equals(one.name()));
     }
 
     /** The condition; none while no masternode should run. */

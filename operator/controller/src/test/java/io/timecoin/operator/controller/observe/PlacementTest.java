@@ -2,15 +2,15 @@ package io.timecoin.operator.controller.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.crds.v1alpha1.status.SeatsStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.SeatsStatus;
 import io.timecoin.crds.v1alpha1.status.StandbyStatus;
-import org.junit.jupiter.api.Test;
-import java.util.List;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.Finding;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,10 +47,13 @@ class PlacementTest {
 
     @Test
     void aStandbyOfAnotherOwnerWithTheSameNameHidesNoVoter() {
-        List<StandbyStatus> standbys = List.of(
-                new StandbyStatus("0a", "gold-4", true, true, true, false),
-                new StandbyStatus("1b", "gold-0", false, true, false, false));
-        ChainStatus chain = new ChainStatus(7, null, null, null, 4, 3, null, 0).withSeats(5, new SeatsStatus(4, 2, 1, standbys));
+        List<StandbyStatus> standbys =
+                List.of(
+                        new StandbyStatus("0a", "gold-4", true, true, true, false),
+                        new StandbyStatus("1b", "gold-0", false, true, false, false));
+        ChainStatus chain =
+                new ChainStatus(7, null, null, null, 4, 3, null, 0)
+                        .withSeats(5, new SeatsStatus(4, 2, 1, standbys));
 
         assertThat(Placement.isStandby(chain, "gold-4")).isTrue();
         assertThat(Placement.isStandby(chain, "gold-0")).isFalse();

@@ -130,7 +130,9 @@ final class Findings {
         } else if (network.height() == 0) {
             conditions.unknown(type, ConditionReason.BOOTSTRAPPING, "waiting for the first block");
         } else if (!silent.isEmpty()) {
-            String who = "blocks are advancing, but these live masternodes sign none: " + Words.few(silent);
+            String who =
+                    "blocks are advancing, but these live masternodes sign none: "
+                            + Words.few(silent);
             conditions.yes(type, ConditionReason.MEMBERS_SILENT, who);
         } else {
             conditions.yes(type, ConditionReason.AS_EXPECTED, "blocks are advancing");
@@ -219,7 +221,9 @@ final class Findings {
                             .formatted(pass.input().desired().image(), pass.opening().get());
             conditions.no(type, ConditionReason.OUTSIDE_WINDOW, when);
         } else if (pass.isRolloutDue()) {
-            String plan = Words.count(pass.plan().size(), "wave") + " pending until rollout.paused is unset";
+            String plan =
+                    Words.count(pass.plan().size(), "wave")
+                            + " pending until rollout.paused is unset";
             conditions.no(type, ConditionReason.PAUSED, plan);
         } else {
             String image = pass.input().desired().image() + " on every masternode";

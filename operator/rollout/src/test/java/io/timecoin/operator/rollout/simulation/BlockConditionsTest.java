@@ -82,6 +82,7 @@ class BlockConditionsTest {
         scenario.run(Duration.ofMinutes(1));
 
         assertThat(scenario.told(EventReason.MEMBERS_SILENT))
-                .containsExactly("blocks are advancing, but these live masternodes sign none: gold-0");
+                .containsExactly(
+                        "blocks are advancing, but these live masternodes sign none: gold-0");
     }
 }
