@@ -94,6 +94,29 @@ class ChainStatusTest {
         assertThat(late.status().readiness().ready()).isTrue();
     }
 
+    @Test
+    void aNewNodeSyncsAfterEveryKeyOfTheGenesisWasRotated() {
+        OpenChain chain = OpenChain.running(simulation, 4);
+        VirtualNetwork network = chain.network();
+        for (VirtualNode founder : List.copyOf(network.nodes())) {
+            VirtualNode successor = chain.standby("successor of " + founder);
+            chain.seat(successor);
+            chain.awaitHandover(successor);
+            chain.registrar().leave(founder);
+            chain.await(() -> !chain.isVoter(founder), founder + " has left");
+            chain.awaitHandover(successor);
+            network.remove(founder);
+        }
+        chain.runBlocks(250);
+
+        VirtualNode late = chain.add("late");
+        network.start(late);
+        network.run(TOLD);
+
+        assertThat(late.height()).isGreaterThanOrEqualTo(network.height() - 1);
+        assertThat(late.status().readiness().ready()).isTrue();
+    }
+
     private static long missedSlots(VirtualNode node) {
         return node.status().chain().missedSlots();
     }

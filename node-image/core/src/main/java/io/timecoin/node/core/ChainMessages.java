@@ -104,6 +104,7 @@ record ChainMessages(
         Optional<String> fault = sync.faultOfHeight(height, certificate);
         if (fault.isPresent()) {
             step.add(new NodeReport.MessageRefused(from, fault.get()));
+            sync.claimed(from, height);
             return;
         }
         peers.learnedHeight(from, height);

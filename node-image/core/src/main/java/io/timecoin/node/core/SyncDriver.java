@@ -163,6 +163,13 @@ final class SyncDriver {
         perform(sync.proved(peer, height));
     }
 
+    /** The peer's height could not be proved. Far ahead, its voters may just be unknown here. */
+    void claimed(ConnectionId peer, long height) {
+        if (chain.mayChangeMembers() && height > chain.height() + 1) {
+            perform(sync.claimed(peer, height));
+        }
+    }
+
     void received(ConnectionId from, List<CertifiedBlockData> data) {
         List<CertifiedBlock> blocks =
                 data.stream().flatMap(block -> certified(block).stream()).toList();

@@ -23,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Finds out which blocks the node lacks and fetches them (consensus.md, Blocks: sync comes first).
@@ -35,6 +36,10 @@ import java.util.function.Function;
  *
  * <p>A peer that holds up the others is not waited for: another is asked for the same blocks. Who was slow or at fault
  * is asked after all others, also when it comes back over another connection.
+ *
+ * <p>Voters change, so this node may know none of those who signed a peer's head. While no peer has proved more than it
+ * has, it fetches one range at a time on such a claim. The blocks prove themselves and introduce the later voters; the
+ * claim is never a target, so a false one keeps nobody from voting.
  *
  * <p>A trusted block is a target before any peer has proved one. When nothing is missing above, {@link Backfill}
  * fetches what is missing below.
@@ -133,6 +138,15 @@ public final class BlockSync {
     public List<SyncEffect> proved(ConnectionId peer, long height) {
         List<SyncEffect> effects = new ArrayList<>();
         if (peers.computeIfPresent(peer, (id, known) -> known.proved(height)) != null) {
+            advance(effects);
+        }
+        return effects;
+    }
+
+    /** The peer says that it has this height, by a certificate of voters that this node does not know. */
+    public List<SyncEffect> claimed(ConnectionId peer, long height) {
+        List<SyncEffect> effects = new ArrayList<>();
+        if (peers.computeIfPresent(peer, (id, known) -> known.claiming(height)) != null) {
             advance(effects);
         }
         return effects;
@@ -261,6 +275,7 @@ public final class BlockSync {
         appendInOrder(effects);
         proven = peers.values().stream().mapToLong(SyncPeer::provenHeight).max().orElse(0);
         requestMissing(effects);
+        followClaim(effects);
         if (asking && !isBehind() && hasHeardQuorum()) {
             asking = false;
         }
@@ -306,6 +321,22 @@ public final class BlockSync {
         overtakeSlowPeer(effects);
     }
 
+    /** Asks for the height as well, which may be provable with the voters known by now. */
+    private void followClaim(List<SyncEffect> effects) {
+        long next = head + 1;
+        if (proven >= next || peers.values().stream().anyMatch(peer -> peer.isAsked(next))) {
+            return;
+        }
+        Optional<ConnectionId> claimant = idlePeer(peer -> peer.claims(next));
+        if (claimant.isPresent()) {
+            request(
+                    claimant.get(),
+                    new BlockRange(next, head + SyncSettings.BLOCKS_PER_REQUEST),
+                    effects);
+            effects.add(new AskStatus(claimant.get()));
+        }
+    }
+
     /** Who holds up all others while they wait with what lies above is asked no longer alone, and later than others. */
     private void overtakeSlowPeer(List<SyncEffect> effects) {
         List<Map.Entry<ConnectionId, SyncPeer>> asked =
@@ -348,18 +379,27 @@ public final class BlockSync {
         return end;
     }
 
+    /** A request on a mere claim does not count: a stranger could delay every block with one. */
     private boolean isOnItsWay(long height) {
         return fetched.containsKey(height)
                 || peers.values().stream()
-                        .flatMap(peer -> peer.request().stream())
+                        .flatMap(peer ->
+                                peer
+                                        .request()
+                                        .filter(range -> range.start() <= peer.provenHeight())
+                                        .stream())
                         .anyMatch(range -> range.contains(height));
     }
 
     /** Peers that have the first block of the range will do: they answer with as many as they have. */
     private Optional<ConnectionId> idlePeerWith(BlockRange range) {
+        return idlePeer(peer -> peer.has(range.start()));
+    }
+
+    private Optional<ConnectionId> idlePeer(Predicate<SyncPeer> fits) {
         return peers.entrySet().stream()
                 .filter(entry -> entry.getValue().request().isEmpty())
-                .filter(entry -> entry.getValue().has(range.start()))
+                .filter(entry -> fits.test(entry.getValue()))
                 .min(Comparator.comparingInt(entry -> entry.getValue().faults()))
                 .map(Map.Entry::getKey);
     }

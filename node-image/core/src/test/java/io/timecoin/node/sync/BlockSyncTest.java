@@ -87,6 +87,28 @@ class BlockSyncTest {
     }
 
     @Test
+    void fetchesRangeByRangeOnAClaimThatIsNeverATarget() {
+        sync.peerReady(FIRST, NODE_ONE, false);
+
+        assertThat(sync.claimed(FIRST, 150)).contains(new AskBlocks(FIRST, 1, 101));
+        assertThat(sync.isBehind()).isFalse();
+
+        sync.received(FIRST, blocks(1, 101));
+        assertThat(sync.timerFired(new BlocksArrived()))
+                .contains(new AskBlocks(FIRST, 102, 202), new AskStatus(FIRST));
+        assertThat(appended).hasSize(101);
+    }
+
+    @Test
+    void aFalseClaimDelaysNoProvenBlock() {
+        sync.peerReady(FIRST, NODE_ONE, false);
+        sync.peerReady(SECOND, NODE_TWO, true);
+        sync.claimed(FIRST, 1_000_000);
+
+        assertThat(sync.proved(SECOND, 2)).contains(new AskBlocks(SECOND, 1, 2));
+    }
+
+    @Test
     void sharesMissingRangesAmongPeersAndAppendsInOrder() {
         sync.peerReady(FIRST, NODE_ONE, true);
         sync.peerReady(SECOND, NODE_TWO, true);
