@@ -37,7 +37,7 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
      *
      * @throws CommandException if they cannot leave, or have not within the timeout
      */
-    void run(Duration timeout) throws IOException, InterruptedException {
+    void run(WaitLimit limit) throws IOException, InterruptedException {
         TimeNetwork before = network.desired();
         if (!isNeeded(before, network.status())) {
             return;
@@ -53,7 +53,7 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
         terminal.say(network.name() + " shares its chain: deregistering its masternodes first");
         Progress progress = new Progress(terminal);
         try {
-            await(progress, timeout, before.getSpec().deregistered());
+            await(progress, limit, before.getSpec().deregistered());
         } finally {
             progress.clear();
         }
@@ -68,9 +68,10 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
         return chain.isShared() && (chain.hasRegistered() || isChanging);
     }
 
-    private void await(Progress progress, Duration timeout, boolean wasSet)
+    private void await(Progress progress, WaitLimit limit, boolean wasSet)
             throws IOException, InterruptedException {
-        Instant deadline = clock.instant().plus(timeout);
+        Instant start = clock.instant();
+        Instant deadline = start.plus(limit.time());
         boolean hasBegun = wasSet;
         while (true) {
             TimeNetwork desired = network.desired();
@@ -94,11 +95,12 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
             if (abandoned.isPresent()) {
                 throw refusal(abandoned.get());
             }
+            deadline = limit.end(deadline, status);
             if (clock.instant().isAfter(deadline)) {
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
                         "not done after %d s: %s. Nothing was removed, and deregistration continues: repeat this command, cancel with timenet up FILE, or pass --force"
-                                .formatted(timeout.toSeconds(), state));
+                                .formatted(Duration.between(start, deadline).toSeconds(), state));
             }
             progress.show(state);
             Thread.sleep(POLL);

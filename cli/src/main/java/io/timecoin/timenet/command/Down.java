@@ -6,7 +6,6 @@ import io.timecoin.cli.machine.Machine;
 import io.timecoin.timenet.place.Place;
 import io.timecoin.timenet.place.PlacedNetwork;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +43,7 @@ final class Down implements Callable<Integer> {
         if (force && !data) {
             throw CommandException.badInput("--force goes with --data only");
         }
-        Duration limit = timeout.limit().time();
+        WaitLimit limit = timeout.limit();
         try (Place place = on.open(machine)) {
             PlacedNetwork placed = place.network(network.name());
             if (data && !force) {

@@ -5,6 +5,7 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.Finality;
 import io.timecoin.node.heartbeat.StandbyHeartbeats;
+import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.rules.Attendance;
@@ -120,7 +121,7 @@ final class SeatWatch {
 
     Seats status(Motions motions) {
         return new Seats(
-                chain.rules().hasSeats() && chain.mayChangeMembers(),
+                chain.rules().hasSeats() && settings.genesis().admission() != AdmissionRule.CLOSED,
                 chain.membership().number(),
                 finality.adoptedSet(),
                 motions.voters().stream().map(this::status).toList(),

@@ -143,10 +143,15 @@ public final class Network {
         return counted.size();
     }
 
+    /** How many own voters can support a motion, now or after their restart. */
+    public int votesHeld() {
+        return seatsHeld() - count(Standing.DOWN) - count(Standing.ASLEEP);
+    }
+
     /** The own standbys that are about to be seated, because the own voters are a quorum and seats are free. */
     public List<Masternode> awaitedSeats() {
         boolean canSeat =
-                seatsHeld() >= quorum.votes() && quorum.members() < ObservedSeats.MAX_SEATS;
+                votesHeld() >= quorum.votes() && quorum.members() < ObservedSeats.MAX_SEATS;
         return masternodes(
                 one -> canSeat && isLive(one) && nodeId(one).filter(seats::isNewcomer).isPresent());
     }

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.network;
 
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.status.Seats;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ final class Outsiders {
                     .forEach(seen ->
                             signed.merge(seen.nodeId(), seen.lastSignedHeight(), Math::max));
         }
+        boolean hasSeat = members.stream().anyMatch(member -> own.contains(member.nodeId()));
         return members.stream()
                 .filter(member -> !own.contains(member.nodeId()))
                 .map(member -> {
@@ -42,12 +44,20 @@ final class Outsiders {
                     return new Outsider(
                             member.nodeId(),
                             member.name(),
-                            peer.isPresent(),
+                            peer.isPresent() || (!hasSeat && isHeardOf(member.nodeId(), answers)),
                             peer.map(NodeStatus.Peer::version).filter(text -> !text.isEmpty()),
                             Objects.requireNonNullElse(signed.get(member.nodeId()), 0L),
                             Optional.ofNullable(waiting.get(member.nodeId())));
                 })
                 .toList();
+    }
+
+    /** Only voters connect to every voter; other nodes hear of most through their peers. */
+    private static boolean isHeardOf(String voter, Collection<NodeStatus> answers) {
+        return answers.stream()
+                .filter(NodeStatus::synced)
+                .flatMap(answer -> answer.seats().voter(voter).stream())
+                .anyMatch(Seats.Voter::live);
     }
 
     /** A connection that has just begun does not know the version yet. */

@@ -70,7 +70,20 @@ public final class Departures {
                                 "%d voters have taken over, %d must"
                                         .formatted(seen.tookOver(), seen.needed()))
                         .orElse("no node answers");
-        return Optional.of("the lock handover: " + count + howToForce(former));
+        boolean mayBeOld = input.network().isShared() && !input.network().seats().isByMotion();
+        String hint =
+                mayBeOld
+                        ? "; voters of release 1.0.0 show it only by approving a payment, so send one"
+                        : "";
+        return Optional.of("the lock handover: " + count + hint + howToForce(former));
+    }
+
+    /** Whether a voter is to leave although the chain is at its fewest. */
+    public static boolean lacksSuccessor(RolloutInput input) {
+        Network network = input.network();
+        return network.quorum().members() <= LEAST_VOTERS
+                && network.awaitedSeats().isEmpty()
+                && input.roster().leaving().stream().anyMatch(network::isCounted);
     }
 
     /** Why the network's masternodes cannot all leave, if {@code spec.deregistered} asks for that. */

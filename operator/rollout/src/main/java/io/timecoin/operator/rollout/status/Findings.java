@@ -296,6 +296,12 @@ final class Findings {
                     ConditionType.SCALED,
                     ConditionReason.UNCONFIRMED,
                     pass.input().question().get());
+        } else if (Departures.lacksSuccessor(pass.input())) {
+            conditions.no(
+                    ConditionType.SCALED,
+                    ConditionReason.LEAVE_REFUSED,
+                    "%s; a chain needs %d voters, so add or endorse another first"
+                            .formatted(Words.few(differences), Departures.LEAST_VOTERS));
         } else {
             conditions.no(ConditionType.SCALED, ConditionReason.SCALING, Words.few(differences));
         }

@@ -152,7 +152,7 @@ final class Members {
                 masternode.name(),
                 masternode.pool(),
                 masternode.tier(),
-                status.map(NodeStatus::nodeId).orElse(null),
+                network.nodeId(masternode).orElse(null),
                 status.map(NodeStatus::version).orElse(null),
                 masternode.instance().map(Instance::revision).orElse(null),
                 masternode.ready(),

@@ -66,7 +66,7 @@ final class SeatFindings {
                     ConditionReason.UNSEATED,
                     "unseated for silence: %s; a seat is given back after an hour at the head of the chain"
                             .formatted(names(standbys)));
-        } else if (network.seatsHeld() < network.quorum().votes()) {
+        } else if (network.isShared() && network.votesHeld() < network.quorum().votes()) {
             conditions.no(
                     type, ConditionReason.ENDORSEMENT_MISSING, missingEndorsements(newcomers));
         } else {
@@ -89,7 +89,7 @@ final class SeatFindings {
         return "no seat for %s: a seat needs the endorsement of %d of the other owners' voters: %s; ask their owners to add the node IDs to spec.endorse, or to run: timenet endorse %s"
                 .formatted(
                         names(standbys),
-                        network.quorum().votes() - network.seatsHeld(),
+                        network.quorum().votes() - network.votesHeld(),
                         Words.few(voters),
                         ids);
     }

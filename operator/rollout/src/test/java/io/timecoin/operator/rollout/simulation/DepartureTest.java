@@ -155,6 +155,29 @@ class DepartureTest {
     }
 
     @Test
+    void oneOfTheLastThreeVotersIsRefusedWithTheReason() {
+        Scenario scenario = running(2, 1, true);
+
+        scenario.scale(0, 1).run(A_WHILE);
+
+        assertThat(scaled(scenario).getReason()).isEqualTo("LeaveRefused");
+        assertThat(scaled(scenario).getMessage()).contains("a chain needs 3 voters");
+    }
+
+    @Test
+    void theSuccessorOfADeadVoterAsksForTheEndorsementThatItCannotGive() {
+        Scenario scenario = running(3, 1, true);
+        scenario.network.seats.stalled = true;
+        scenario.scale(0, 4).run(A_WHILE);
+
+        scenario.network.breakHost("gold-2", true);
+        scenario.run(A_WHILE);
+
+        assertThat(FailureTest.condition(scenario, "Seated").getMessage())
+                .contains("the endorsement of 1 of the other owners' voters", "timenet endorse");
+    }
+
+    @Test
     void nobodyLeavesAClosedChain() {
         Scenario scenario = Scenario.running(Networks.gold(4));
 

@@ -66,7 +66,7 @@ class ScalingTest {
         assertThat(scenario.network.names()).hasSize(3);
         assertThat(FailureTest.condition(scenario, "Scaled").getMessage())
                 .isEqualTo(
-                        "pool gold has 1 masternode, the spec asks for 0, pool silver has 1 masternode, the spec asks for 0");
+                        "pool gold has 1 masternode, the spec asks for 0, pool silver has 1 masternode, the spec asks for 0; a chain needs 3 voters, so add or endorse another first");
     }
 
     @Test
