@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The statements and signatures that the survivors have made so far. Several owners pass it around as a file, which
@@ -22,13 +23,17 @@ import java.util.TreeMap;
  */
 final class Exchange {
 
+    /** Far below the longest string that a JSON parser takes by default. */
+    private static final int LINE_BYTES = 1 << 16;
+
+    private final SharedPayments shared = new SharedPayments();
     private final Optional<Path> file;
     private final String genesis;
     private final List<String> survivors;
     private final Map<NodeId, SignedStatement> statements = new TreeMap<>();
     private final Map<NodeId, RecoverySignature> signatures = new TreeMap<>();
 
-    /** The JSON of the file; statements and signatures are in hex. */
+    /** The JSON of the file, in hex. The statements are the lines of one record, which may still lack some. */
     record Content(
             String genesis,
             List<String> survivors,
@@ -66,9 +71,8 @@ final class Exchange {
                             .formatted(path, content.survivors().size(), survivors.size()));
         }
         try {
-            content.statements().stream()
-                    .map(Bytes::fromHex)
-                    .map(SignedStatement::fromBytes)
+            RecoveryRecord.fromBytes(Bytes.fromHex(String.join("", content.statements())))
+                    .statements()
                     .forEach(this::add);
             content.signatures().stream()
                     .map(Bytes::fromHex)
@@ -84,7 +88,7 @@ final class Exchange {
     /** A different statement makes another record, for which no earlier signature counts. */
     void add(SignedStatement statement) {
         SignedStatement before =
-                statements.put(NodeId.of(statement.statement().author()), statement);
+                statements.put(NodeId.of(statement.statement().author()), shared.share(statement));
         if (!statement.equals(before)) {
             signatures.clear();
         }
@@ -110,6 +114,13 @@ final class Exchange {
         return List.copyOf(signatures.values());
     }
 
+    private static List<String> lines(Bytes bytes) {
+        return IntStream.iterate(0, start -> start < bytes.length(), start -> start + LINE_BYTES)
+                .mapToObj(start ->
+                        bytes.slice(start, Math.min(bytes.length(), start + LINE_BYTES)).toHex())
+                .toList();
+    }
+
     /** Writes the file, if there is one. */
     void save() {
         file.ifPresent(path ->
@@ -118,9 +129,7 @@ final class Exchange {
                         new Content(
                                 genesis,
                                 survivors,
-                                statements.values().stream()
-                                        .map(one -> one.toBytes().toHex())
-                                        .toList(),
+                                lines(record().toBytes()),
                                 signatures.values().stream()
                                         .map(one -> one.toBytes().toHex())
                                         .toList())));

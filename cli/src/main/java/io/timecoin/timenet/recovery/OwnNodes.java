@@ -111,14 +111,12 @@ final class OwnNodes implements AutoCloseable {
         return ask(
                 voter,
                 node -> {
-                    for (Call<Long> part : RecoveryCalls.stage(record)) {
-                        node.call(part);
-                    }
+                    RecoveryCalls.stage(node, record);
                     return node.call(call);
                 });
     }
 
-    private <T> T ask(Voter voter, Step<T> step) throws InterruptedException {
+    <T> T ask(Voter voter, Step<T> step) throws InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             try {

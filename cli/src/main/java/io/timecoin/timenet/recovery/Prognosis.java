@@ -46,7 +46,7 @@ record Prognosis(Voters voters, List<Voter> lost, Optional<RecoveryPlan> plan) {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(row("Survivors", Voter.labels(survivors())));
-        lines.add(row("Lost", Voter.labels(lost)));
+        lines.add(row("Lost", lost.isEmpty() ? "none" : Voter.labels(lost)));
         lines.add(row("Kept", kept()));
         risks().forEach(risk -> lines.add(row("At risk", risk)));
         int seats = survivors().size();

@@ -115,7 +115,7 @@ public final class RecoveryRun {
         prognosis.lines().forEach(terminal::print);
         if (order.dryRun()) {
             terminal.print(
-                    "\nNothing was changed. To recover, repeat the command without --dry-run and with "
+                    "\nNothing was changed. To recover, repeat the command without --dry-run"
                             + options(prognosis));
             return;
         }
@@ -145,7 +145,9 @@ public final class RecoveryRun {
     private Optional<RecoveryId> finished(OwnNodes nodes, Voters voters)
             throws InterruptedException {
         Optional<RecoveryId> newest = Optional.empty();
-        if (voters.hasQuorum() && order.lost().stream().noneMatch(voters::knows)) {
+        if (voters.hasQuorum()
+                && !order.lost().isEmpty()
+                && order.lost().stream().noneMatch(voters::knows)) {
             for (Voter voter : own(voters)) {
                 newest =
                         Stream.concat(
@@ -168,7 +170,7 @@ public final class RecoveryRun {
         if (!order.lost().isEmpty()) {
             return voters.lost(order.lost());
         }
-        if (order.dryRun() && !silent.isEmpty()) {
+        if (silent.isEmpty() ? voters.awaitsHandover() : order.dryRun()) {
             return silent;
         }
         throw CommandException.badInput(
@@ -206,10 +208,13 @@ public final class RecoveryRun {
     private static Optional<RecoveryPlan> preview(
             OwnNodes nodes, Genesis genesis, List<Voter> survivors, Exchange exchange)
             throws InterruptedException {
+        SharedPayments shared = new SharedPayments();
         List<Statement> statements = new ArrayList<>();
         for (Voter voter : survivors) {
             if (voter.reach() == Voter.Reach.HERE) {
-                statements.add(nodes.call(voter, RecoveryCalls.preview(ids(survivors))));
+                Statement statement =
+                        nodes.ask(voter, node -> RecoveryCalls.preview(node, ids(survivors)));
+                statements.add(shared.share(statement));
             } else {
                 exchange.statement(voter)
                         .map(SignedStatement::statement)
@@ -222,10 +227,13 @@ public final class RecoveryRun {
     }
 
     private static String options(Prognosis prognosis) {
-        return "--lost "
-                + prognosis.voters().arguments(prognosis.lost())
-                + (elsewhere(prognosis).isEmpty() ? "" : " --file FILE")
-                + (prognosis.shortfalls().isEmpty() ? "" : " --accept-data-loss");
+        String options =
+                (prognosis.lost().isEmpty()
+                                ? ""
+                                : " --lost " + prognosis.voters().arguments(prognosis.lost()))
+                        + (elsewhere(prognosis).isEmpty() ? "" : " --file FILE")
+                        + (prognosis.shortfalls().isEmpty() ? "" : " --accept-data-loss");
+        return options.isEmpty() ? "" : " and with" + options;
     }
 
     private static List<Voter> elsewhere(Prognosis prognosis) {
@@ -259,7 +267,10 @@ public final class RecoveryRun {
         // A file that cannot be written must fail before any node stops voting.
         exchange.save();
         for (Voter voter : own(prognosis.voters())) {
-            exchange.add(nodes.call(voter, RecoveryCalls.declare(ids(prognosis.survivors()))));
+            SignedStatement statement =
+                    nodes.ask(
+                            voter, node -> RecoveryCalls.declare(node, ids(prognosis.survivors())));
+            exchange.add(statement);
             terminal.say(voter.label() + " has stopped voting and made its statement");
         }
         return handOn(

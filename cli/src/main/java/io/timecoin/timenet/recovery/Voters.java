@@ -75,6 +75,11 @@ record Voters(NodeStatus head, List<Voter> all) {
                 && head.chain().headTime().filter(oldest::isBefore).isPresent();
     }
 
+    /** Whether payments wait for a lock handover. A recovery ends that wait even if no voter is lost. */
+    boolean awaitsHandover() {
+        return head.seats().handover() < head.seats().set();
+    }
+
     /** Whether a name or ID means a voter that can be given up. */
     boolean knows(String name) {
         return matching(name).stream().anyMatch(voter -> voter.reach() != Voter.Reach.HERE);

@@ -8,10 +8,9 @@ import io.timecoin.node.certificate.recovery.SignedStatement;
 import io.timecoin.node.certificate.recovery.Statement;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
+import java.io.ByteArrayOutputStream;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The steps of a recovery from a lost quorum as typed calls. Each may be repeated. All but {@link #state} need the node's
@@ -19,7 +18,7 @@ import java.util.stream.IntStream;
  */
 public final class RecoveryCalls {
 
-    /** Bytes of a record per request: in hex, half of the longest body that a node takes. */
+    /** Bytes of a record or statement per call: in hex, half of the longest body that a node takes. */
     private static final int PART_BYTES = 512 * 1_024;
 
     private RecoveryCalls() {}
@@ -52,39 +51,41 @@ public final class RecoveryCalls {
     }
 
     /** The statement that {@link #declare} would sign; changes nothing. */
-    public static Call<Statement> preview(Collection<NodeId> survivors) {
-        return new Call<>(
-                "previewrecovery",
-                List.of(hex(survivors)),
-                json -> Statement.fromBytes(bytes(json)));
+    public static Statement preview(RpcClient node, Collection<NodeId> survivors)
+            throws RpcException, InterruptedException {
+        return Statement.fromBytes(inParts(node, "previewrecovery", survivors));
     }
 
-    /** Stops the node's voting and approving, durably. The same survivors give the same statement. */
-    public static Call<SignedStatement> declare(Collection<NodeId> survivors) {
-        return new Call<>(
-                "declarerecovery",
-                List.of(hex(survivors)),
-                json -> SignedStatement.fromBytes(bytes(json)));
+    /** Stops the node's voting and approving, durably. The same survivors give the same statement, until a record is refused. */
+    public static SignedStatement declare(RpcClient node, Collection<NodeId> survivors)
+            throws RpcException, InterruptedException {
+        return SignedStatement.fromBytes(inParts(node, "declarerecovery", survivors));
     }
 
-    /** The calls, in order, that send a record to the next {@link #sign} or {@link #complete}. */
-    public static List<Call<Long>> stage(RecoveryRecord record) {
-        byte[] bytes = record.toBytes().toArray();
-        return IntStream.iterate(0, offset -> offset < bytes.length, offset -> offset + PART_BYTES)
-                .mapToObj(offset ->
-                        new Call<>(
-                                "stagerecovery",
-                                List.of(
-                                        offset,
-                                        HexFormat.of()
-                                                .formatHex(
-                                                        bytes,
-                                                        offset,
-                                                        Math.min(
-                                                                bytes.length,
-                                                                offset + PART_BYTES))),
-                                Results::number))
-                .toList();
+    private static Bytes inParts(RpcClient node, String method, Collection<NodeId> survivors)
+            throws RpcException, InterruptedException {
+        ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        Bytes part;
+        do {
+            part =
+                    node.call(
+                            new Call<>(
+                                    method,
+                                    List.of(hex(survivors), whole.size()),
+                                    RecoveryCalls::bytes));
+            whole.writeBytes(part.toArray());
+        } while (part.length() == PART_BYTES);
+        return Bytes.of(whole.toByteArray());
+    }
+
+    /** Sends a record to the next {@link #sign} or {@link #complete}. */
+    public static void stage(RpcClient node, RecoveryRecord record)
+            throws RpcException, InterruptedException {
+        Bytes bytes = record.toBytes();
+        for (int offset = 0; offset < bytes.length(); offset += PART_BYTES) {
+            Bytes part = bytes.slice(offset, Math.min(bytes.length(), offset + PART_BYTES));
+            node.call(new Call<>("stagerecovery", List.of(offset, part.toHex()), Results::number));
+        }
     }
 
     /**

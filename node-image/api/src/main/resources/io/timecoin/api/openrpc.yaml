@@ -625,6 +625,10 @@ methods:
         summary: The node IDs of all voters that recover together.
         required: true
         schema: {type: array, items: {$ref: '#/components/schemas/Hash'}}
+      - name: offset
+        summary: The bytes read so far. An answer holds 512 KiB, and a shorter one is the last.
+        required: false
+        schema: {type: integer, minimum: 0}
     result: {name: statement, schema: {$ref: '#/components/schemas/Hex'}}
     examples:
       - name: one survivor, shortened
@@ -635,12 +639,16 @@ methods:
     x-command: declare-recovery
     summary: >-
       For administrators, stops voting and approving durably and signs a statement. With the same survivors, it returns
-      the same statement.
+      the same statement, unless the node has refused a record since.
     params:
       - name: survivors
         summary: The node IDs of all voters that recover together.
         required: true
         schema: {type: array, items: {$ref: '#/components/schemas/Hash'}}
+      - name: offset
+        summary: The bytes read so far. An answer holds 512 KiB, and a shorter one is the last.
+        required: false
+        schema: {type: integer, minimum: 0}
     result: {name: statement, schema: {$ref: '#/components/schemas/Hex'}}
     examples:
       - name: one survivor, shortened
@@ -649,7 +657,7 @@ methods:
 
   - name: stagerecovery
     x-command: stage-recovery
-    summary: For administrators, sends a part of a record of up to 32 MiB to the next signrecovery or completerecovery.
+    summary: For administrators, sends a part of a record of up to 128 MiB to the next signrecovery or completerecovery.
     params:
       - name: offset
         summary: The bytes staged so far; 0 starts a new record.

@@ -35,7 +35,7 @@ final class RecoveryDefects {
                             "only one record is ever signed",
                             TRACKER,
                             "mayReplaceSigned",
-                            new Defect.CallReturns("containsAll", false),
+                            new Defect.CallReturns("equals", false),
                             Scenario.SURVIVOR_DIES,
                             "signed another record"),
                     new Defect(

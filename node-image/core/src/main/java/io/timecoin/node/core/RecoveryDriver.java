@@ -145,7 +145,7 @@ final class RecoveryDriver {
                                 .record()
                                 .flatMap(ConsensusRecord::valid)
                                 .map(RecoveryDriver::prevoted),
-                        recovery.signedBlocks(),
+                        recovery.signedRecord(),
                         payments.adoptedSet(),
                         locks));
     }

@@ -53,18 +53,18 @@ public final class RecoveryTracker {
         this.signatures = signatures;
         this.chain = chain;
         this.store = store;
-        // A reset or a restore may have replaced the blocks since.
+        // A restore may have replaced the blocks since. After a reset they are only missing.
         this.state =
                 new RecoveryState(
                         stored.statement(),
                         stored.signed(),
-                        stored.completed().stream().filter(this::isInChain).toList());
+                        stored.completed().stream().filter(this::fitsChain).toList());
         this.signedPlan = stored.signed().map(record -> record.plan(genesis, signatures));
     }
 
-    private boolean isInChain(RecoveryId id) {
-        return id.height() <= chain.height()
-                && chain.block(id.height())
+    private boolean fitsChain(RecoveryId id) {
+        return id.height() > chain.height()
+                || chain.block(id.height())
                         .map(block -> id.names(chainId, block.certificate()))
                         .orElse(true);
     }
@@ -74,9 +74,14 @@ public final class RecoveryTracker {
         return state;
     }
 
-    /** Replaces the records that the owner accepts. */
+    /** Replaces the records that the owner accepts. After a reset, they also replace those that this node had completed. */
     public void configure(List<RecoveryId> ids) {
         configured = List.copyOf(ids);
+        if (!ids.isEmpty()) {
+            List<RecoveryId> reached =
+                    state.completed().stream().filter(id -> id.height() <= chain.height()).toList();
+            state = new RecoveryState(state.statement(), state.signed(), reached);
+        }
     }
 
     /** The recoveries that belong to this node's chain, whether it has reached them or not, oldest first. */
@@ -152,8 +157,13 @@ public final class RecoveryTracker {
                 .findFirst();
     }
 
+    /** The record that this node has signed, while it has blocks above the head. */
+    public Optional<RecoveryRecord> signedRecord() {
+        return state.signed().filter(_ -> !signedBlocks().isEmpty());
+    }
+
     /** The blocks above the head of the record that this node has signed; none if the chain has gone another way. */
-    public List<Block> signedBlocks() {
+    private List<Block> signedBlocks() {
         List<Block> blocks = signedPlan.map(RecoveryPlan::blocks).orElse(List.of());
         boolean superseded =
                 blocks.stream()
@@ -232,10 +242,9 @@ public final class RecoveryTracker {
                                 "this node has signed another record since its statement; collect the statements again"));
     }
 
-    /** A later record must know the blocks of the earlier one, which a lost survivor may have completed. */
+    /** A later record must enclose the earlier one, which a lost survivor may have completed. */
     private boolean mayReplaceSigned(Statement newest) {
-        List<Block> signed = signedBlocks();
-        return signed.isEmpty() || newest.signedBlocks().containsAll(signed);
+        return signedRecord().isEmpty() || newest.signedRecord().equals(signedRecord());
     }
 
     private static Optional<RecoveryAnswer> refusalOfLoss(RecoveryPlan plan) {

@@ -23,7 +23,9 @@ import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
@@ -97,7 +99,7 @@ class RecoveryTrackerTest {
                     genesis.block().header(),
                     membership,
                     prevoted,
-                    node().signedBlocks(),
+                    node().signedRecord(),
                     0,
                     List.of());
         }
@@ -248,6 +250,67 @@ class RecoveryTrackerTest {
                         third.plan(genesis, keys)
                                 .certify(List.of(first.sign(third), second.sign(third)), keys))
                 .hasSize(3);
+    }
+
+    @Test
+    void oneSurvivorCannotDictateBlocksByARecordOfItsOwn() {
+        RecoveryRecord alone = record(first.declare(1));
+        first.node().sign(alone, true);
+
+        assertThatThrownBy(() -> record(first.declare(2), second.declare(2)).plan(genesis, keys))
+                .hasMessageContaining("gave up one of these survivors");
+    }
+
+    @Test
+    void aRecordOfWithdrawnStatementsDoesNotReplaceABlockThatMayBeDecided() {
+        first.sign(record(first.declare(2), second.declare(2)));
+        second.node().withdraw();
+        SignedStatement votedOn =
+                second.declare(second.statement(2, true, Optional.of(prevoted(3))));
+
+        assertThatThrownBy(() -> record(first.declare(2), votedOn).plan(genesis, keys))
+                .hasMessageContaining("a later prevote quorum");
+    }
+
+    @Test
+    void aSurvivorWhoseBlocksWereResetWaitsForItsRecoveryUnlessItsOwnerNamesAnother() {
+        RecoveryId own = record(first.declare(2), second.declare(2)).plan(genesis, keys).id();
+        RecoveryId rival = record(first.declare(1)).plan(genesis, keys).id();
+        first.stored = new RecoveryState(Optional.empty(), Optional.empty(), List.of(own));
+        RecoveryTracker node = first.node();
+
+        node.configure(List.of());
+        assertThat(node.awaited()).contains(own);
+
+        node.configure(List.of(rival));
+        assertThat(node.awaited()).contains(rival);
+        assertThat(node.accepts(own)).isFalse();
+    }
+
+    @Test
+    void aRecordHoldsWhatAllSurvivorsStateOnlyOnce() {
+        Transaction large =
+                new Transaction(
+                        1, List.of(), List.of(new TxOutput(1, Bytes.of(new byte[100_000]))), 0, 0);
+        List<SignedStatement> statements =
+                voters.stream()
+                        .map(voter ->
+                                new Statement(
+                                                voter.publicKey(),
+                                                new TreeSet<>(),
+                                                true,
+                                                genesis.block().header(),
+                                                membership,
+                                                Optional.of(prevoted(3)),
+                                                Optional.empty(),
+                                                0,
+                                                List.of(new Statement.Locked(large, false)))
+                                        .sign(genesis.hash(), voter))
+                        .toList();
+        RecoveryRecord record = new RecoveryRecord(statements);
+
+        assertThat(record.toBytes().length()).isBetween(100_000, 120_000);
+        assertThat(RecoveryRecord.fromBytes(record.toBytes())).isEqualTo(record);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.timecoin.node.app;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
@@ -159,6 +160,11 @@ record NodeQueries(
     @Override
     public RecoveryState recovery() throws InterruptedException {
         return ask(core::recovery);
+    }
+
+    @Override
+    public List<RecoveryId> recoveries() throws InterruptedException {
+        return ask(core::recoveries);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.timecoin.node.rpc;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
@@ -90,6 +91,9 @@ public interface NodeQuery {
 
     /** What the node has stored about recoveries. */
     RecoveryState recovery() throws InterruptedException;
+
+    /** The recoveries of the node's chain up to its head, oldest first. */
+    List<RecoveryId> recoveries() throws InterruptedException;
 
     /** Takes a step of a recovery; the answer comes when its writes are on disk. */
     RecoveryAnswer recover(RecoveryRequest request) throws InterruptedException;

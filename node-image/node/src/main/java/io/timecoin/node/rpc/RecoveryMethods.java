@@ -32,13 +32,19 @@ final class RecoveryMethods {
     /** The most masternodes that a chain can have. */
     private static final int MAX_SURVIVORS = 1_000;
 
-    /** Largest record, in bytes. Decoded beside this buffer, it still fits the default heap. */
-    private static final int MAX_STAGED_BYTES = 32 << 20;
+    /** Bytes of a statement in one answer; a shorter part is the last. */
+    private static final int PART_BYTES = 512 * 1_024;
 
     private final NodeQuery node;
 
     /** A record that is too long for one request; guarded by {@code this}. */
     private ByteArrayOutputStream staged = new ByteArrayOutputStream();
+
+    /** A statement whose later parts are still to be read; guarded by {@code this}. */
+    private Bytes unread = Bytes.EMPTY;
+
+    /** Whether the last record was refused, so that the survivors need new statements. */
+    private volatile boolean refusedRecord;
 
     private RecoveryMethods(NodeQuery node) {
         this.node = node;
@@ -48,11 +54,8 @@ final class RecoveryMethods {
         RecoveryMethods recovery = new RecoveryMethods(node);
         return List.of(
                 new Method("getrecovery", List.of(), _ -> recovery.state()),
-                new Method(
-                        "previewrecovery",
-                        List.of("survivors"),
-                        given -> recovery.ask(new RecoveryRequest.Preview(survivors(given)))),
-                new Method("declarerecovery", List.of("survivors"), recovery::declare),
+                new Method("previewrecovery", List.of("survivors", "offset"), recovery::preview),
+                new Method("declarerecovery", List.of("survivors", "offset"), recovery::declare),
                 new Method("stagerecovery", List.of("offset", "hex"), recovery::stage),
                 new Method("signrecovery", List.of("accept_loss", "record"), recovery::sign),
                 new Method("completerecovery", List.of("signatures", "record"), recovery::complete),
@@ -69,25 +72,59 @@ final class RecoveryMethods {
                         .put("declared", state.statement().isPresent())
                         .put("signed", state.signed().isPresent());
         ArrayNode completed = json.putArray("completed");
-        state.completed().forEach(id -> completed.add(id.toString()));
+        node.recoveries().forEach(id -> completed.add(id.toString()));
         return json;
+    }
+
+    private JsonNode preview(Parameters parameters) throws CallException, InterruptedException {
+        SortedSet<NodeId> survivors = survivors(parameters);
+        int offset = offset(parameters);
+        return offset > 0 ? part(offset) : ask(new RecoveryRequest.Preview(survivors));
     }
 
     /** A second statement would invalidate the record that other survivors have signed with the first. */
     private JsonNode declare(Parameters parameters) throws CallException, InterruptedException {
         SortedSet<NodeId> survivors = survivors(parameters);
+        int offset = offset(parameters);
+        if (offset > 0) {
+            return part(offset);
+        }
         Optional<SignedStatement> earlier =
                 node.recovery()
                         .statement()
                         .filter(signed -> signed.statement().survivors().equals(survivors));
-        return earlier.isPresent()
-                ? hex(earlier.get().toBytes())
-                : ask(new RecoveryRequest.Declare(survivors));
+        if (earlier.isPresent() && !refusedRecord) {
+            return firstPart(earlier.get().toBytes());
+        }
+        refusedRecord = false;
+        return ask(new RecoveryRequest.Declare(survivors));
+    }
+
+    private synchronized JsonNode firstPart(Bytes statement) throws CallException {
+        unread = statement;
+        return part(0);
+    }
+
+    private synchronized JsonNode part(int offset) throws CallException {
+        if (offset > unread.length()) {
+            throw new CallException(
+                    ErrorCode.OUT_OF_RANGE,
+                    "no statement reaches offset %d; begin with offset 0".formatted(offset));
+        }
+        Bytes part = unread.slice(offset, Math.min(unread.length(), offset + PART_BYTES));
+        if (part.length() < PART_BYTES) {
+            unread = Bytes.EMPTY;
+        }
+        return hex(part);
+    }
+
+    private static int offset(Parameters parameters) throws CallException {
+        return (int) parameters.optionalWhole("offset", 0, 0, RecoveryRecord.MAX_BYTES);
     }
 
     private synchronized JsonNode stage(Parameters parameters) throws CallException {
         parameters.required("offset");
-        long offset = parameters.optionalWhole("offset", 0, 0, MAX_STAGED_BYTES);
+        long offset = offset(parameters);
         Bytes part = decode("hex", parameters.text("hex"), Function.identity());
         if (offset == 0) {
             staged = new ByteArrayOutputStream();
@@ -97,10 +134,10 @@ final class RecoveryMethods {
                     "offset must be 0 or the %d bytes staged so far, not %d"
                             .formatted(staged.size(), offset));
         }
-        if (offset + part.length() > MAX_STAGED_BYTES) {
+        if (offset + part.length() > RecoveryRecord.MAX_BYTES) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
-                    "a record holds at most " + MAX_STAGED_BYTES + " bytes");
+                    "a record holds at most " + RecoveryRecord.MAX_BYTES + " bytes");
         }
         staged.writeBytes(part.toArray());
         return LongNode.valueOf(staged.size());
@@ -143,9 +180,14 @@ final class RecoveryMethods {
     }
 
     private JsonNode ask(RecoveryRequest request) throws CallException, InterruptedException {
-        return switch (node.recover(request)) {
-            case RecoveryAnswer.Previewed(var statement) -> hex(statement.toBytes());
-            case RecoveryAnswer.Declared(var statement) -> hex(statement.toBytes());
+        RecoveryAnswer answer = node.recover(request);
+        if (request instanceof RecoveryRequest.Sign) {
+            refusedRecord =
+                    answer instanceof RecoveryAnswer.Refused refused && !refused.temporary();
+        }
+        return switch (answer) {
+            case RecoveryAnswer.Previewed(var statement) -> firstPart(statement.toBytes());
+            case RecoveryAnswer.Declared(var statement) -> firstPart(statement.toBytes());
             case RecoveryAnswer.Signed(var signature) -> hex(signature.toBytes());
             case RecoveryAnswer.Completed(var id) -> TextNode.valueOf(id.toString());
             case RecoveryAnswer.Withdrawn() -> TextNode.valueOf("the node votes again");

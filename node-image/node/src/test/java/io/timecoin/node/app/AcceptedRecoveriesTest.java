@@ -3,7 +3,6 @@ package io.timecoin.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.timecoin.api.Call;
 import io.timecoin.api.RecoveryCalls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.node.certificate.commit.RecoveryId;
@@ -61,14 +60,9 @@ class AcceptedRecoveriesTest {
         node.start();
         try (RpcClient client = new RpcClient(node.access())) {
             SignedStatement statement =
-                    client.call(
-                            RecoveryCalls.declare(List.of(NodeId.of(node.signer().publicKey()))));
+                    RecoveryCalls.declare(client, List.of(NodeId.of(node.signer().publicKey())));
             int copies = (3 << 20) / statement.toBytes().length();
-            for (Call<Long> part :
-                    RecoveryCalls.stage(
-                            new RecoveryRecord(Collections.nCopies(copies, statement)))) {
-                client.call(part);
-            }
+            RecoveryCalls.stage(client, new RecoveryRecord(Collections.nCopies(copies, statement)));
 
             assertThat(client.call(RecoveryCalls.state()).declared()).isTrue();
             assertThatThrownBy(() -> client.call(RecoveryCalls.sign(false)))

@@ -322,6 +322,11 @@ final class FakeNode implements NodeQuery {
     }
 
     @Override
+    public List<RecoveryId> recoveries() {
+        return List.of();
+    }
+
+    @Override
     public RecoveryState recovery() {
         return RecoveryState.NONE;
     }
@@ -353,7 +358,7 @@ final class FakeNode implements NodeQuery {
                 GENESIS.block().header(),
                 Membership.genesis(new MemberSet(List.of(GOLD, FREE))),
                 Optional.empty(),
-                List.of(),
+                Optional.empty(),
                 0,
                 List.of());
     }

@@ -106,6 +106,8 @@ class ParameterEffectTest {
                         UNKNOWN),
                 new Pair("previewrecovery.survivors", "[]", "[" + UNKNOWN + "]"),
                 new Pair("declarerecovery.survivors", "[]", "[" + UNKNOWN + "]"),
+                new Pair("previewrecovery.offset", "0", "1", "'survivors':[]"),
+                new Pair("declarerecovery.offset", "0", "1", "'survivors':[]"),
                 new Pair("stagerecovery.offset", "0", "1", "'hex':'00'"),
                 new Pair("stagerecovery.hex", "'00'", "'0000'", "'offset':0"),
                 new Pair("signrecovery.accept_loss", "false", "true", "'record':" + RECORD),

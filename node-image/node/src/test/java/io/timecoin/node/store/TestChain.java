@@ -162,7 +162,7 @@ final class TestChain {
                         commits.getLast().block().block().header(),
                         membership,
                         Optional.empty(),
-                        List.of(),
+                        Optional.empty(),
                         membership.number(),
                         List.of()),
                 SIGNATURE);

@@ -173,7 +173,9 @@ public final class LockHandover {
             return;
         }
         stated.certificates().forEach(this::prove);
-        stated.locked().forEach(transaction -> bodies.put(transaction.txid(), transaction));
+        stated.locked().stream()
+                .filter(transaction -> !isKnown(transaction.txid()) && isAuthentic(transaction))
+                .forEach(transaction -> bodies.put(transaction.txid(), transaction));
         adopt(stated.set() - 1, stated.locked().stream().map(Transaction::txid).toList());
         report();
         goOn();
@@ -182,10 +184,7 @@ public final class LockHandover {
     /** A transaction has come, which a report may name. */
     public void learned(Hash txid, Transaction transaction) {
         boolean named = reports.values().stream().anyMatch(ofSet -> ofSet.names(txid));
-        if (named
-                && !isKnown(txid)
-                && rules.faultOfForm(transaction).isEmpty()
-                && rules.faultOfSignatures(transaction).isEmpty()) {
+        if (named && !isKnown(txid) && isAuthentic(transaction)) {
             bodies.put(txid, transaction);
             goOn();
         }
@@ -218,6 +217,12 @@ public final class LockHandover {
         proven.remove(txid);
         bodies.remove(txid);
         contested.remove(txid);
+    }
+
+    /** A faulty masternode could otherwise freeze anybody's coin by naming a forged spend of it. */
+    private boolean isAuthentic(Transaction transaction) {
+        return rules.faultOfForm(transaction).isEmpty()
+                && rules.faultOfSignatures(transaction).isEmpty();
     }
 
     private void prove(FinalityCertificate certificate) {

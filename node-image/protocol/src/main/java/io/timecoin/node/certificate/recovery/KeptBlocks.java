@@ -4,44 +4,84 @@ import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.SignedBytes;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds the blocks above the survivors' highest head that somebody may have committed. A recovery keeps them unchanged. */
-record KeptBlocks(Hash chainId, Statement highest, SignatureVerifier signatures) {
+record KeptBlocks(Genesis genesis, Statement highest, SignatureVerifier signatures) {
 
     /**
      * The blocks of an earlier record, which a survivor that was lost since may have completed. Without one, the block
      * with the prevote quorum of the highest round: if a quorum committed a block, no later round prevoted another.
      */
     List<Block> of(List<Statement> statements) {
+        Optional<Statement.Prevoted> prevoted = prevoted(statements);
         return statements.stream()
-                .map(this::signedAboveHead)
+                .flatMap(statement -> statement.signedRecord().stream())
+                .distinct()
+                .map(record -> aboveHead(record, prevoted))
                 .filter(blocks -> !blocks.isEmpty())
                 .max(Comparator.comparingInt(List::size))
-                .orElseGet(() -> prevoted(statements).stream().toList());
+                .orElseGet(() -> prevoted.map(Statement.Prevoted::block).stream().toList());
     }
 
-    private List<Block> signedAboveHead(Statement statement) {
+    /** One faulty survivor must not choose these blocks: the record needs a statement of every survivor, and is verified. */
+    private List<Block> aboveHead(RecoveryRecord record, Optional<Statement.Prevoted> prevoted) {
+        RecoveryPlan earlier = record.plan(genesis, signatures);
+        List<Statement> stated =
+                record.statements().stream().map(SignedStatement::statement).toList();
         List<Block> above =
-                statement.signedBlocks().stream()
+                earlier.blocks().stream()
                         .filter(block -> block.height() > highest.height())
                         .toList();
-        return above.isEmpty() || followsHead(above.getFirst()) ? above : List.of();
+        if (above.isEmpty() || !followsHead(above.getFirst())) {
+            return List.of();
+        }
+        if (!stated.getFirst().survivors().containsAll(highest.survivors())) {
+            throw new RecoveryRefused(
+                    "a statement encloses a record that gave up one of these survivors");
+        }
+        if (!membershipAtHead(earlier, stated).equals(highest.membership())) {
+            throw new RecoveryRefused("a statement encloses a record with other masternodes");
+        }
+        int roundThen = prevoted(stated).map(Statement.Prevoted::round).orElse(-1);
+        if (prevoted.filter(
+                        later ->
+                                later.round() > roundThen
+                                        && !later.block().equals(above.getFirst()))
+                .isPresent()) {
+            throw new RecoveryRefused(
+                    "one survivor has signed a record for block %d, and another has seen a later prevote quorum for a different block; give up one of the two"
+                            .formatted(highest.height() + 1));
+        }
+        return above;
     }
 
-    private Optional<Block> prevoted(List<Statement> statements) {
+    private Membership membershipAtHead(RecoveryPlan earlier, List<Statement> stated) {
+        Membership membership =
+                Collections.max(stated, Comparator.comparingLong(Statement::height)).membership();
+        for (Block block : earlier.blocks()) {
+            if (block.height() <= highest.height()) {
+                membership = membership.after(block, genesis.type(), genesis.admission());
+            }
+        }
+        return membership;
+    }
+
+    private Optional<Statement.Prevoted> prevoted(List<Statement> statements) {
         return statements.stream()
                 .flatMap(statement -> statement.prevoted().stream())
                 .filter(prevoted -> followsHead(prevoted.block()))
                 .map(this::verified)
-                .reduce((one, other) -> isLater(one, other) ? one : other)
-                .map(Statement.Prevoted::block);
+                .reduce((one, other) -> isLater(one, other) ? one : other);
     }
 
     private static boolean isLater(Statement.Prevoted one, Statement.Prevoted other) {
@@ -57,7 +97,7 @@ record KeptBlocks(Hash chainId, Statement highest, SignatureVerifier signatures)
         MemberSet voters = highest.membership().set();
         Bytes prevote =
                 SignedBytes.vote(
-                        chainId,
+                        genesis.hash(),
                         block.height(),
                         prevoted.round(),
                         VoteStep.PREVOTE,

@@ -49,7 +49,7 @@ final class RecoveryPlanner {
         requireAllSurvivors();
         Statement highest = highest();
         List<Block> blocks =
-                new ArrayList<>(new KeptBlocks(genesis.hash(), highest, signatures).of(statements));
+                new ArrayList<>(new KeptBlocks(genesis, highest, signatures).of(statements));
         BlockHeader below = highest.head();
         Membership before = highest.membership();
         for (Block kept : blocks) {

@@ -1,7 +1,5 @@
 package io.timecoin.node.certificate.recovery;
 
-import io.timecoin.node.chain.BincodeReader;
-import io.timecoin.node.chain.BincodeWriter;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -16,6 +14,9 @@ import java.util.List;
  * @param statements sorted by author
  */
 public record RecoveryRecord(List<SignedStatement> statements) {
+
+    /** Longest binary form: a full mempool and a full block, with the numbers by which 100 survivors name them. */
+    public static final int MAX_BYTES = 128 << 20;
 
     public RecoveryRecord {
         statements =
@@ -44,8 +45,7 @@ public record RecoveryRecord(List<SignedStatement> statements) {
 
     /** The binary form, in the manner of protocol.md, Types. */
     public Bytes toBytes() {
-        BincodeWriter out = new BincodeWriter();
-        return out.list(statements, signed -> out.bytes(signed.toBytes())).toBytes();
+        return StatementCodec.write(out -> out.record(this));
     }
 
     /**
@@ -54,11 +54,6 @@ public record RecoveryRecord(List<SignedStatement> statements) {
      * @throws IllegalArgumentException for anything else
      */
     public static RecoveryRecord fromBytes(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        RecoveryRecord record =
-                new RecoveryRecord(
-                        in.list(Long.BYTES, () -> SignedStatement.fromBytes(in.bytes())));
-        in.end();
-        return record;
+        return StatementCodec.read(image, StatementCodec.Reader::record);
     }
 }

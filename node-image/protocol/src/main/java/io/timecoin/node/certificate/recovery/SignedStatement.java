@@ -1,7 +1,5 @@
 package io.timecoin.node.certificate.recovery;
 
-import io.timecoin.node.chain.BincodeReader;
-import io.timecoin.node.chain.BincodeWriter;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signature;
@@ -17,7 +15,7 @@ public record SignedStatement(Statement statement, Signature signature) {
 
     /** The binary form, in the manner of protocol.md, Types. */
     public Bytes toBytes() {
-        return new BincodeWriter().bytes(statement.toBytes()).raw(signature.bytes()).toBytes();
+        return StatementCodec.write(out -> out.signed(this));
     }
 
     /**
@@ -26,11 +24,6 @@ public record SignedStatement(Statement statement, Signature signature) {
      * @throws IllegalArgumentException for anything else
      */
     public static SignedStatement fromBytes(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        SignedStatement signed =
-                new SignedStatement(
-                        Statement.fromBytes(in.bytes()), new Signature(in.raw(Signature.LENGTH)));
-        in.end();
-        return signed;
+        return StatementCodec.read(image, StatementCodec.Reader::signed);
     }
 }

@@ -1,9 +1,6 @@
 package io.timecoin.node.certificate.recovery;
 
 import io.timecoin.node.certificate.commit.CommitSignature;
-import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.chain.BincodeReader;
-import io.timecoin.node.chain.BincodeWriter;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Transaction;
@@ -12,10 +9,8 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
-import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Membership;
-import io.timecoin.node.masternode.MembershipCodec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +25,7 @@ import java.util.TreeSet;
  * @param head the author's highest committed block
  * @param membership after that block
  * @param prevoted the block above the head for which the author last saw a quorum of prevotes
- * @param signedBlocks the blocks above the head of a record that the author has signed, lowest first
+ * @param signedRecord the record that the author has signed, while some of its blocks lie above the head
  * @param handover number of the newest set for which the author has taken over the locks
  * @param locks the payments that the author has locked and that are in no block
  */
@@ -41,7 +36,7 @@ public record Statement(
         BlockHeader head,
         Membership membership,
         Optional<Prevoted> prevoted,
-        List<Block> signedBlocks,
+        Optional<RecoveryRecord> signedRecord,
         long handover,
         List<Locked> locks) {
 
@@ -49,7 +44,6 @@ public record Statement(
 
     public Statement {
         survivors = Collections.unmodifiableSortedSet(new TreeSet<>(survivors));
-        signedBlocks = List.copyOf(signedBlocks);
         locks = List.copyOf(locks);
     }
 
@@ -83,18 +77,7 @@ public record Statement(
 
     /** The binary form, in the manner of protocol.md, Types. */
     public Bytes toBytes() {
-        BincodeWriter out = new BincodeWriter().raw(author.bytes());
-        return out.list(List.copyOf(survivors), node -> out.raw(node.bytes()))
-                .bool(intact)
-                .bytes(Bincode.encode(head))
-                .bytes(MembershipCodec.write(membership))
-                .list(prevoted.stream().toList(), block -> write(out, block))
-                .list(signedBlocks, block -> out.bytes(Bincode.encode(block)))
-                .u64(handover)
-                .list(
-                        locks,
-                        lock -> out.bytes(Bincode.encode(lock.transaction())).bool(lock.isFinal()))
-                .toBytes();
+        return StatementCodec.write(out -> out.statement(this));
     }
 
     /**
@@ -103,44 +86,6 @@ public record Statement(
      * @throws IllegalArgumentException for anything else
      */
     public static Statement fromBytes(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        Statement statement =
-                new Statement(
-                        new PublicKey(in.raw(PublicKey.LENGTH)),
-                        new TreeSet<>(
-                                in.list(NodeId.LENGTH, () -> new NodeId(in.raw(NodeId.LENGTH)))),
-                        in.bool(),
-                        Bincode.decodeHeader(in.bytes()),
-                        MembershipCodec.read(in.bytes()),
-                        in.list(Long.BYTES, () -> readPrevoted(in)).stream().findFirst(),
-                        in.list(Long.BYTES, () -> Bincode.decodeBlock(in.bytes())),
-                        in.u64(),
-                        in.list(
-                                Long.BYTES,
-                                () ->
-                                        new Locked(
-                                                Bincode.decodeTransaction(in.bytes()), in.bool())));
-        in.end();
-        return statement;
-    }
-
-    private static void write(BincodeWriter out, Prevoted prevoted) {
-        out.u32(prevoted.round())
-                .bytes(Bincode.encode(prevoted.block()))
-                .list(
-                        prevoted.prevotes(),
-                        vote -> out.raw(vote.voter().bytes()).raw(vote.signature().bytes()));
-    }
-
-    private static Prevoted readPrevoted(BincodeReader in) {
-        return new Prevoted(
-                in.u32(),
-                Bincode.decodeBlock(in.bytes()),
-                in.list(
-                        PublicKey.LENGTH + Signature.LENGTH,
-                        () ->
-                                new CommitSignature(
-                                        new PublicKey(in.raw(PublicKey.LENGTH)),
-                                        new Signature(in.raw(Signature.LENGTH)))));
+        return StatementCodec.read(image, StatementCodec.Reader::statement);
     }
 }

@@ -1,0 +1,169 @@
+package io.timecoin.node.certificate.recovery;
+
+import io.timecoin.node.certificate.commit.CommitSignature;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BincodeReader;
+import io.timecoin.node.chain.BincodeWriter;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.masternode.MembershipCodec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The binary form of statements and records, in the manner of protocol.md, Types. Survivors mostly state the same
+ * payments, block and earlier record. Each is written once and then named by its number, so a record is little larger
+ * than its largest statement.
+ */
+final class StatementCodec {
+    /** In place of a number: the part itself follows. */
+    private static final int NEW = 0;
+
+    /** Records within records. Each stands for a survivor that was lost, or a statement that was withdrawn. */
+    private static final int MAX_DEPTH = 100;
+
+    private StatementCodec() {}
+
+    static Bytes write(Consumer<Writer> content) {
+        Writer writer = new Writer();
+        content.accept(writer);
+        return writer.out.toBytes();
+    }
+
+    /** @throws IllegalArgumentException for anything that {@link #write} did not produce */
+    static <T> T read(Bytes image, Function<Reader, T> content) {
+        Reader reader = new Reader(new BincodeReader(image));
+        T value = content.apply(reader);
+        reader.in.end();
+        return value;
+    }
+
+    static final class Writer {
+        private final BincodeWriter out = new BincodeWriter();
+        private final Map<Object, Integer> numbers = new HashMap<>();
+
+        void record(RecoveryRecord record) {
+            out.list(record.statements(), this::signed);
+        }
+
+        void signed(SignedStatement signed) {
+            statement(signed.statement());
+            out.raw(signed.signature().bytes());
+        }
+
+        void statement(Statement statement) {
+            out.raw(statement.author().bytes())
+                    .list(List.copyOf(statement.survivors()), node -> out.raw(node.bytes()))
+                    .bool(statement.intact())
+                    .bytes(Bincode.encode(statement.head()))
+                    .bytes(MembershipCodec.write(statement.membership()))
+                    .list(statement.prevoted().stream().toList(), this::prevoted)
+                    .list(
+                            statement.signedRecord().stream().toList(),
+                            record -> once(record, this::record))
+                    .u64(statement.handover())
+                    .list(statement.locks(), this::locked);
+        }
+
+        private void prevoted(Statement.Prevoted prevoted) {
+            out.u32(prevoted.round());
+            once(prevoted.block(), block -> out.bytes(Bincode.encode(block)));
+            out.list(
+                    prevoted.prevotes(),
+                    vote -> out.raw(vote.voter().bytes()).raw(vote.signature().bytes()));
+        }
+
+        private void locked(Statement.Locked lock) {
+            once(lock.transaction(), payment -> out.bytes(Bincode.encode(payment)));
+            out.bool(lock.isFinal());
+        }
+
+        private <T> void once(T part, Consumer<T> body) {
+            int number = numbers.getOrDefault(part, NEW);
+            out.u32(number);
+            if (number == NEW) {
+                body.accept(part);
+                numbers.put(part, numbers.size() + 1);
+            }
+        }
+    }
+
+    static final class Reader {
+        private final BincodeReader in;
+        private final List<Object> parts = new ArrayList<>();
+        private int depth;
+
+        private Reader(BincodeReader in) {
+            this.in = in;
+        }
+
+        RecoveryRecord record() {
+            if (++depth > MAX_DEPTH) {
+                throw in.malformed("records are nested more than " + MAX_DEPTH + " deep");
+            }
+            RecoveryRecord record = new RecoveryRecord(in.list(Signature.LENGTH, this::signed));
+            depth--;
+            return record;
+        }
+
+        SignedStatement signed() {
+            return new SignedStatement(statement(), new Signature(in.raw(Signature.LENGTH)));
+        }
+
+        Statement statement() {
+            return new Statement(
+                    new PublicKey(in.raw(PublicKey.LENGTH)),
+                    new TreeSet<>(in.list(NodeId.LENGTH, () -> new NodeId(in.raw(NodeId.LENGTH)))),
+                    in.bool(),
+                    Bincode.decodeHeader(in.bytes()),
+                    MembershipCodec.read(in.bytes()),
+                    in.list(Integer.BYTES, this::prevoted).stream().findFirst(),
+                    in.list(Integer.BYTES, () -> once(RecoveryRecord.class, this::record)).stream()
+                            .findFirst(),
+                    in.u64(),
+                    in.list(Integer.BYTES, this::locked));
+        }
+
+        private Statement.Prevoted prevoted() {
+            return new Statement.Prevoted(
+                    in.u32(),
+                    once(Block.class, () -> Bincode.decodeBlock(in.bytes())),
+                    in.list(PublicKey.LENGTH + Signature.LENGTH, this::prevote));
+        }
+
+        private CommitSignature prevote() {
+            return new CommitSignature(
+                    new PublicKey(in.raw(PublicKey.LENGTH)),
+                    new Signature(in.raw(Signature.LENGTH)));
+        }
+
+        private Statement.Locked locked() {
+            return new Statement.Locked(
+                    once(Transaction.class, () -> Bincode.decodeTransaction(in.bytes())),
+                    in.bool());
+        }
+
+        private <T> T once(Class<T> type, Supplier<T> body) {
+            int number = in.u32();
+            if (number == NEW) {
+                T part = body.get();
+                parts.add(part);
+                return part;
+            }
+            if (number < 0 || number > parts.size() || !type.isInstance(parts.get(number - 1))) {
+                throw in.malformed("part " + number + " is no earlier " + type.getSimpleName());
+            }
+            return type.cast(parts.get(number - 1));
+        }
+    }
+}
