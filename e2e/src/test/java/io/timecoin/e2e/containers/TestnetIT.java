@@ -228,7 +228,7 @@ class TestnetIT {
 
     /** The code block of the page in this language. */
     private static String example(String language) throws IOException {
-        String page = Files.readString(Path.of("../docs/testing.md"));
+        String page = Files.readString(Path.of("..", "docs", "testing.md"));
         return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
                 .matcher(page)
                 .results()

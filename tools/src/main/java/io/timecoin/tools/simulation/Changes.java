@@ -100,7 +100,7 @@ final class Changes {
 
     /** The same under rule set 3, where each change is a motion. */
     static void seatsComeAndGo(Simulation simulation) {
-        comeAndGo(simulation, Pace.USUAL.settings());
+        comeAndGo(simulation, Timescale.USUAL.settings());
     }
 
     private static void comeAndGo(Simulation simulation, RuleSettings settings) {

@@ -16,7 +16,7 @@ final class Leavers {
 
     /** An operator scales four voters to three while one is down. The handover needs the leaver, whose reports are lost at first. */
     static void oneDownOneLeaving(Simulation simulation) {
-        OpenChain chain = new OpenChain(simulation, 4, Pace.USUAL);
+        OpenChain chain = new OpenChain(simulation, 4, Timescale.USUAL);
         VirtualNetwork network = chain.network();
         VirtualOperator operator = new VirtualOperator(network).scalingWith(chain.registrar());
         Rollouts.complete(simulation, network, operator, Rollouts.CURRENT);
@@ -61,7 +61,7 @@ final class Leavers {
                 OpenChain.running(
                         simulation,
                         7,
-                        new Pace(VirtualNetwork.BLOCK_INTERVAL, hour, Pace.USUAL.week()));
+                        new Timescale(VirtualNetwork.BLOCK_INTERVAL, hour, Timescale.USUAL.week()));
         VirtualNetwork network = chain.network();
         List<VirtualNode> leavers = network.nodes().subList(5, 7);
         network.nodes().subList(0, 2).forEach(network::remove);

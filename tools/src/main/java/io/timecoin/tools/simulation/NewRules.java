@@ -62,7 +62,7 @@ final class NewRules {
                 OpenChain.running(
                         simulation,
                         simulation.random().nextInt(5, 7),
-                        new Pace(VirtualNetwork.BLOCK_INTERVAL, AWAY, ABSENT));
+                        new Timescale(VirtualNetwork.BLOCK_INTERVAL, AWAY, ABSENT));
         VirtualNetwork network = chain.network();
         chain.runBlocks(2);
         VirtualNode gone = network.node(0);

@@ -59,7 +59,7 @@ final class Newcomers {
 
     /** Returns false if a leader that had just joined delayed the activation, so that the queue moved on. */
     private static boolean activates(Simulation simulation) {
-        OpenChain chain = new OpenChain(simulation, 4, Pace.USUAL);
+        OpenChain chain = new OpenChain(simulation, 4, Timescale.USUAL);
         VirtualNetwork network = chain.network();
         List<VirtualNode> guests =
                 IntStream.range(0, QUEUED).mapToObj(i -> chain.add("guest " + i)).toList();
@@ -67,7 +67,7 @@ final class Newcomers {
         // has just joined.
         RuleSettings impatient =
                 new RuleSettings(
-                        Duration.ofDays(1), Pace.USUAL.hour(), Pace.USUAL.week(), Instant.MIN);
+                        Duration.ofDays(1), Timescale.USUAL.hour(), Timescale.USUAL.week(), Instant.MIN);
         network.nodes().forEach(node -> node.setup().configure(impatient));
         network.startAll();
         chain.await(() -> network.reached(2), "the first blocks are decided");

@@ -21,18 +21,18 @@ final class OpenChain {
 
     private final Simulation simulation;
     private final VirtualNetwork network;
-    private final Pace pace;
+    private final Timescale timescale;
     private final Spender spender;
     private final SimulatedRegistrar registrar;
 
     /** A chain of rule set 1 whose nodes have not started. */
-    OpenChain(Simulation simulation, int voters, Pace pace) {
+    OpenChain(Simulation simulation, int voters, Timescale timescale) {
         this.simulation = simulation;
-        this.pace = pace;
+        this.timescale = timescale;
         this.network =
                 simulation.network(
                         voters,
-                        pace.interval(),
+                        timescale.interval(),
                         AdmissionRule.FREE,
                         SimulatedRegistrar.allocations(COINS));
         this.spender = new Spender(network, simulation.random(), false);
@@ -42,11 +42,11 @@ final class OpenChain {
 
     /** A running chain with 2-second blocks and the default timeouts. */
     static OpenChain running(Simulation simulation, int voters) {
-        return running(simulation, voters, Pace.USUAL);
+        return running(simulation, voters, Timescale.USUAL);
     }
 
-    static OpenChain running(Simulation simulation, int voters, Pace pace) {
-        OpenChain chain = new OpenChain(simulation, voters, pace);
+    static OpenChain running(Simulation simulation, int voters, Timescale timescale) {
+        OpenChain chain = new OpenChain(simulation, voters, timescale);
         chain.network.startAll();
         chain.awaitSeats();
         return chain;
@@ -93,8 +93,8 @@ final class OpenChain {
 
     /** With slow blocks come the main network's dial timeouts: redialling a lost node every 2 s would dominate a long run. */
     private void configure(VirtualNode node) {
-        node.setup().configure(pace.settings());
-        if (pace.interval().compareTo(VirtualNetwork.BLOCK_INTERVAL) > 0) {
+        node.setup().configure(timescale.settings());
+        if (timescale.interval().compareTo(VirtualNetwork.BLOCK_INTERVAL) > 0) {
             node.setup().configure(PeerSettings.defaults());
         }
     }

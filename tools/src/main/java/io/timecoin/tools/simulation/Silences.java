@@ -12,13 +12,13 @@ import java.util.Set;
 /** Masternodes fall silent under rule set 3. Voters lose their seats and standbys their registrations, but only if they are gone. */
 final class Silences {
     /** An hour of 15 blocks and three heartbeats, and a day of one hour. */
-    private static final Pace PACE =
-            Pace.shortened(
+    private static final Timescale PACE =
+            Timescale.shortened(
                     VirtualNetwork.BLOCK_INTERVAL, Duration.ofSeconds(30), Duration.ofSeconds(210));
 
     /** An hour of six blocks, as on the main network. */
-    private static final Pace SLOW_BLOCKS =
-            Pace.shortened(Duration.ofSeconds(10), Duration.ofMinutes(1), Pace.USUAL.week());
+    private static final Timescale SLOW_BLOCKS =
+            Timescale.shortened(Duration.ofSeconds(10), Duration.ofMinutes(1), Timescale.USUAL.week());
 
     /** Blocks with a registration each: those of the short hour, and as many for the motion. */
     private static final int REGISTRATIONS = 30;

@@ -95,7 +95,7 @@ public final class StandbyCosts implements NetworkObserver {
     private StandbyCosts(int voterCount, int standbyCount) {
         network = new VirtualNetwork(voterCount, MINUTE, 1, this, AdmissionRule.FREE, List.of());
         voters = network.nodes();
-        network.nodes().forEach(node -> node.setup().configure(Pace.USUAL.settings()));
+        network.nodes().forEach(node -> node.setup().configure(Timescale.USUAL.settings()));
         standbys =
                 IntStream.range(0, standbyCount)
                         .mapToObj(i -> network.add(network.keys().signer("standby " + i)))

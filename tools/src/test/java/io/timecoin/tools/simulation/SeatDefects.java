@@ -3,7 +3,7 @@ package io.timecoin.tools.simulation;
 import java.util.List;
 import java.util.Optional;
 
-/** A defect for each rule about voting seats (FAULTS.md, Voting seats). */
+/** A defect for each rule about voting seats (consensus.md, Seats). */
 final class SeatDefects {
     static final List<Defect> ALL =
             List.of(

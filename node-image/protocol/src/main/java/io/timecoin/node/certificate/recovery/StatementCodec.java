@@ -12,7 +12,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.masternode.MembershipCodec;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -50,7 +50,7 @@ final class StatementCodec {
 
     static final class Writer {
         private final BincodeWriter out = new BincodeWriter();
-        private final Map<Object, Integer> numbers = new HashMap<>();
+        private final Map<Object, Integer> numbers = new LinkedHashMap<>();
 
         void record(RecoveryRecord record) {
             out.list(record.statements(), this::signed);
