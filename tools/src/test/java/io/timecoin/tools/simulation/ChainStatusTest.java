@@ -2,8 +2,11 @@ package io.timecoin.tools.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.core.Act;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.wire.WireLimits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -96,7 +99,14 @@ class ChainStatusTest {
 
     @Test
     void aNewNodeSyncsAfterEveryKeyOfTheGenesisWasRotated() {
-        OpenChain chain = OpenChain.running(simulation, 4);
+        List<Integer> lineLimits = new ArrayList<>();
+        NetworkObserver observer =
+                (node, effect) -> {
+                    if (node.height() == 0 && effect instanceof Act.HandshakeDone done) {
+                        lineLimits.add(done.lineBytes());
+                    }
+                };
+        OpenChain chain = OpenChain.running(new Simulation(1, List.of(observer)), 4);
         VirtualNetwork network = chain.network();
         for (VirtualNode founder : List.copyOf(network.nodes())) {
             VirtualNode successor = chain.standby("successor of " + founder);
@@ -110,10 +120,12 @@ class ChainStatusTest {
         chain.runBlocks(250);
 
         VirtualNode late = chain.add("late");
+        lineLimits.clear();
         network.start(late);
         network.run(TOLD);
 
         assertThat(late.height()).isGreaterThanOrEqualTo(network.height() - 1);
+        assertThat(lineLimits).as("room for full blocks").containsOnly(WireLimits.LINE_BYTES);
         assertThat(late.status().readiness().ready()).isTrue();
     }
 

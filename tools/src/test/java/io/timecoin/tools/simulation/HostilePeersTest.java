@@ -98,7 +98,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void onlyMasternodesMaySendTheLongestLines() {
+    void aStrangerMayNotSendTheLongestLines() {
         List<Integer> limits = new ArrayList<>();
         observers.add((node, effect) -> {
             if (node == victim && effect instanceof Act.HandshakeDone done) {
@@ -106,7 +106,7 @@ class HostilePeersTest {
             }
         });
         victim.crash();
-        network.start(victim);
+        victim.start(network.nodes().subList(1, 4).stream().map(VirtualNode::asPeer).toList());
         network.run(Duration.ofMinutes(2));
 
         assertThat(limits)

@@ -13,6 +13,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.Direction;
 import io.timecoin.node.peers.PeerEvent;
 import io.timecoin.node.peers.PeerInfo;
 import io.timecoin.node.peers.PeerTable;
@@ -43,6 +44,7 @@ public final class NodeCore {
     private final PeerPerformer performer =
             new PeerPerformer(step, this::ready, this::gone, this::received);
     private final MemberActivity activity;
+    private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
     private final PassingOn passing;
@@ -77,7 +79,7 @@ public final class NodeCore {
                         settings.local(),
                         signatures,
                         chain.members().members().stream().map(Member::nodeId).toList());
-        PublicKey own = settings.local().signer().publicKey();
+        own = settings.local().signer().publicKey();
         passing = new PassingOn(own, chain, peers, step);
         presence = new Presence(own, chain, peers, step);
         consensusPeers = new ConsensusPeers(peers, step);
@@ -343,11 +345,16 @@ public final class NodeCore {
         stopping.connectionsChanged(peer);
     }
 
+    /** A node that syncs may know none of today's voters, so it also takes blocks from peers that it chose. A voter dials strangers too. */
     private void allowLines(ConnectionId connection, PeerInfo peer) {
+        boolean isChosen =
+                peers.isConfigured(connection)
+                        || (peer.direction() == Direction.OUTBOUND && !chain.isVoter(own));
+        boolean servesBlocks = isMember(peer) || (isChosen && !peer.isReference());
         performer.allowLines(
                 connection,
                 peer,
-                isMember(peer) ? WireLimits.LINE_BYTES : WireLimits.STRANGER_LINE_BYTES);
+                servesBlocks ? WireLimits.LINE_BYTES : WireLimits.STRANGER_LINE_BYTES);
     }
 
     private boolean isMember(PeerInfo peer) {

@@ -99,6 +99,11 @@ public final class PeerTable {
         return sessions.find(connection).flatMap(session -> session.peer);
     }
 
+    /** Whether this node's owner has listed the peer. */
+    public boolean isConfigured(ConnectionId connection) {
+        return sessions.find(connection).flatMap(context.dialling()::configured).isPresent();
+    }
+
     /** How a ready connection fares. */
     public Optional<PeerStatus> status(ConnectionId connection) {
         return sessions.find(connection).filter(Session::isProven).map(Session::status);

@@ -166,7 +166,9 @@ public final class BlockSync {
         }
         List<CertifiedBlock> wanted =
                 blocks.stream().filter(block -> range.get().contains(block.height())).toList();
-        if (wanted.isEmpty()) {
+        // Blocks above a gap wait unchecked, which a stranger must not be able to arrange.
+        boolean isUnproven = range.get().start() > provenHeight(peer);
+        if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.get().start())) {
             blame(
                     peer,
                     "sent none of the blocks " + range.get().start() + " to " + range.get().end(),
@@ -402,6 +404,10 @@ public final class BlockSync {
                 .filter(entry -> fits.test(entry.getValue()))
                 .min(Comparator.comparingInt(entry -> entry.getValue().faults()))
                 .map(Map.Entry::getKey);
+    }
+
+    private long provenHeight(ConnectionId peer) {
+        return Optional.ofNullable(peers.get(peer)).map(SyncPeer::provenHeight).orElse(0L);
     }
 
     private Optional<BlockRange> requestOf(ConnectionId peer) {

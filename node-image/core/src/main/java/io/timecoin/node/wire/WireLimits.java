@@ -14,7 +14,7 @@ public final class WireLimits {
     public static final int LINE_BYTES = 20 * 1024 * 1024;
 
     /**
-     * Bytes of a line of a peer that is no masternode. Nobody asks such peers for blocks, and hundreds of them must not
+     * Bytes of a line of a peer that is no voter, unless it is configured, or dialled by a node that does not vote. Hundreds of them must not
      * fill the memory together; what a reference node sends by itself has a few kilobytes.
      */
     public static final int STRANGER_LINE_BYTES = 1024 * 1024;

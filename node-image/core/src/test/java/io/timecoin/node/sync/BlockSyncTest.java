@@ -100,6 +100,16 @@ class BlockSyncTest {
     }
 
     @Test
+    void aClaimantThatSkipsTheNextBlockIsBlamedAndNotAskedAgain() {
+        sync.peerReady(FIRST, NODE_ONE, false);
+        sync.claimed(FIRST, 1_000);
+
+        assertThat(sync.received(FIRST, blocks(2, 2)))
+                .singleElement()
+                .isInstanceOf(SyncEffect.Blame.class);
+    }
+
+    @Test
     void aFalseClaimDelaysNoProvenBlock() {
         sync.peerReady(FIRST, NODE_ONE, false);
         sync.peerReady(SECOND, NODE_TWO, true);

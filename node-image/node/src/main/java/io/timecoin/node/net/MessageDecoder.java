@@ -33,6 +33,9 @@ final class MessageDecoder extends ByteToMessageDecoder {
         if (state == State.HANDSHAKE || state == State.HELD) {
             state = State.OPEN;
             limit = bytes;
+        } else if (state == State.OPEN) {
+            // Never lowered: a longer line may be on its way.
+            limit = Math.max(limit, bytes);
         }
     }
 
