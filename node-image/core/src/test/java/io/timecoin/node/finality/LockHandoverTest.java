@@ -110,6 +110,15 @@ class LockHandoverTest {
         assertThat(world.finality.lockedTransactions()).containsExactlyInAnyOrderElementsOf(stated);
     }
 
+    @Test
+    void aStatedSpendOfSomebodyElsesCoinLocksNothing() {
+        begin(List.of(0, 1));
+
+        take(new FinalityEvent.Recovered(1, List.of(world.payment(), world.theft()), List.of()));
+
+        assertThat(world.finality.lockedTransactions()).containsExactly(world.payment());
+    }
+
     private void begin(List<Integer> voters) {
         world.beginSet(voters);
         take(new FinalityEvent.Committed(emptyBlock()));

@@ -144,6 +144,11 @@ final class OneApprover {
         return spend(coin, 0);
     }
 
+    /** A spend of that coin, validly signed by a key that does not own it. */
+    Transaction theft() {
+        return SpendProof.sign(FinalityWorld.CHAIN, secondPayment(), keys.signer("thief"));
+    }
+
     /** Spends the same coin once more. */
     Transaction secondPayment() {
         return spend(coin, 1);

@@ -116,6 +116,15 @@ public record TransactionRules(
                 .orElseGet(() -> new Valid(spent, feeOf(transaction, spent)));
     }
 
+    /** Whether it spends a known output of another key. Unlike {@link #checkInputs}, it passes over unknown outputs. */
+    public boolean spendsForeign(Transaction transaction, UtxoSource unspent) {
+        return transaction.inputs().stream()
+                .anyMatch(input ->
+                        unspent.find(input.previousOutput())
+                                .filter(utxo -> !owns(input, utxo))
+                                .isPresent());
+    }
+
     private static Optional<Invalid> faultOfParts(Transaction transaction) {
         if (transaction.version() != VERSION) {
             return invalid(

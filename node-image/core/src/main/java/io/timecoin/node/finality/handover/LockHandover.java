@@ -6,6 +6,7 @@ import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
@@ -311,6 +312,7 @@ public final class LockHandover {
         SortedMap<Hash, Transaction> claims = new TreeMap<>(locked.all());
         for (Hash txid : reported) {
             Optional.ofNullable(bodies.get(txid))
+                    .filter(transaction -> !rules.spendsForeign(transaction, this::output))
                     .or(() -> locked.find(txid))
                     .filter(transaction -> !locked.isDecided(transaction))
                     .ifPresent(transaction -> claims.put(txid, transaction));
@@ -329,6 +331,19 @@ public final class LockHandover {
         if (reports.isEmpty()) {
             bodies.clear();
         }
+    }
+
+    /** An output of the chain, or of a payment that is in no block yet. */
+    private Optional<Utxo> output(OutPoint outpoint) {
+        return chain.unspent()
+                .find(outpoint)
+                .or(() ->
+                        Optional.ofNullable(bodies.get(outpoint.txid()))
+                                .or(() -> locked.find(outpoint.txid()))
+                                .flatMap(parent ->
+                                        Utxo.createdBy(parent).stream()
+                                                .filter(utxo -> utxo.outpoint().equals(outpoint))
+                                                .findFirst()));
     }
 
     private boolean isProven(Hash txid) {
