@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The network in the container: its masternodes and its console. Safe for use by several threads. */
@@ -91,7 +90,7 @@ final class Testnet {
                         Console.start(
                                 new ConsoleView(network()),
                                 new InetSocketAddress(TestnetLayout.CONSOLE_PORT),
-                                Set.of(),
+                                settings.consoleHosts(),
                                 settings.credentials().token(),
                                 machine.clock()));
     }

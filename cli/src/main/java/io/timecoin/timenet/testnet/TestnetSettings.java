@@ -19,20 +19,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the container is asked to run.
  *
  * @param network with the bundled node and the funded accounts
+ * @param consoleHosts names under which the console answers, besides localhost and IP addresses
  * @param source where the network is described, for errors
  */
-record TestnetSettings(TimeNetwork network, Credentials credentials, String source) {
+record TestnetSettings(
+        TimeNetwork network, Credentials credentials, Set<String> consoleHosts, String source) {
     static final String MASTERNODES = "TIME_TESTNET_MASTERNODES";
     static final String BLOCK_INTERVAL = "TIME_TESTNET_BLOCK_INTERVAL";
     static final String TOKEN = "TIME_TESTNET_TOKEN";
     static final String RECOVERY_PHRASE = "TIME_TESTNET_RECOVERY_PHRASE";
+    static final String CONSOLE_HOSTS = "TIME_TESTNET_CONSOLE_HOSTS";
 
     /** The name is fixed, so that a volume holds one network. */
     private static final String NAME = "testnet";
@@ -65,7 +71,17 @@ record TestnetSettings(TimeNetwork network, Credentials credentials, String sour
         return new TestnetSettings(
                 credentials.funding(network),
                 credentials,
+                consoleHosts(environment, network),
                 mounted ? manifest.toString() : "this change of variables");
+    }
+
+    private static Set<String> consoleHosts(Map<String, String> environment, TimeNetwork network) {
+        return Stream.concat(
+                        network.getSpec().console().hosts().stream(),
+                        Stream.of(environment.getOrDefault(CONSOLE_HOSTS, "").split(",", -1)))
+                .map(host -> host.strip().toLowerCase(Locale.ROOT))
+                .filter(host -> !host.isEmpty())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static TimeNetwork mounted(

@@ -75,6 +75,14 @@ class TestnetSettingsTest {
     }
 
     @Test
+    void theConsoleAnswersUnderTheNamesOfAVariable() {
+        assertThat(
+                        read(Map.of(TestnetSettings.CONSOLE_HOSTS, "Docker, time-testnet"))
+                                .consoleHosts())
+                .containsExactlyInAnyOrder("docker", "time-testnet");
+    }
+
+    @Test
     void mainnetRefusesEachKnownSecretHoweverItIsWritten() throws IOException {
         mount("mainnet.yaml");
 

@@ -33,7 +33,7 @@ record Guard(String key, Set<String> hosts) {
         if (!NOT_FROM_DNS.matcher(name).matches() && !hosts.contains(name)) {
             return refused(
                     403,
-                    "the console does not answer as \"%s\": use localhost, or on a cluster add the name to spec.console.hosts"
+                    "the console does not answer as \"%s\": use localhost, or on a cluster add the name to spec.console.hosts, or in the testnet container to TIME_TESTNET_CONSOLE_HOSTS"
                             .formatted(host));
         }
         String origin = text(headers, "Origin");
