@@ -8,6 +8,7 @@ import static io.timecoin.crds.check.Documents.without;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,16 @@ class TimeNetworkCheckerTest {
     @MethodSource("manifests")
     void everyManifestIsValid(Path manifest) throws IOException {
         assertThat(problems(CHECKER.check(Files.readString(manifest)))).isEmpty();
+    }
+
+    @Test
+    void theMainnetExampleHasBackupsAndKeepsRewardsOffSigningKeys() throws IOException {
+        TimeNetwork mainnet =
+                TimeNetworkCodec.parse(
+                        Files.readString(Path.of("../manifests/networks/mainnet.yaml")));
+
+        assertThat(mainnet.getSpec().backup()).isNotNull();
+        assertThat(mainnet.getSpec().masternodes()).allMatch(pool -> pool.rewardAddress() != null);
     }
 
     static Stream<Path> manifests() throws IOException {
