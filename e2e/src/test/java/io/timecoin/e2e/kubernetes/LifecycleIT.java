@@ -38,7 +38,7 @@ class LifecycleIT {
     }
 
     @Test
-    void twoNetworksInOneNamespaceKeepApart() {
+    void twoNetworksInOneNamespaceKeepApartAndLeaveNothingBehind() {
         TestNetwork other = network.neighbour("other");
         network.bringUp();
         TimeNetworkStatus status = other.bringUp();
@@ -46,6 +46,7 @@ class LifecycleIT {
         assertThat(genesis(other)).isPresent().isNotEqualTo(genesis(network));
         SortedMap<String, String> before = other.uids();
 
+        network.patch("{\"spec\": {\"rollout\": {\"strategy\": \"AllAtOnce\"}}}");
         network.upgradeTo(Images.NEXT_NODE);
         network.awaitComplete();
 
@@ -53,18 +54,18 @@ class LifecycleIT {
         assertThat(other.status().version()).isEqualTo("1.1.0");
         network.assertOneHash();
         other.assertOneHash();
+
+        assertDeletionLeavesNothing();
     }
 
     private static Optional<String> genesis(TestNetwork network) {
         return network.node("gold-0").map(node -> node.chain().genesisHash());
     }
 
-    @Test
-    void aDeletedNetworkLeavesNothingBehind() {
-        network.bringUp();
+    private void assertDeletionLeavesNothing() {
         assertThat(objects()).isNotEmpty();
 
-        network.kubectl("delete", "tnet", "testnet");
+        network.kubectl("delete", "tnet", "testnet", "other");
 
         Eventually.await("nothing left", () -> objects().isEmpty());
         Eventually.await(
