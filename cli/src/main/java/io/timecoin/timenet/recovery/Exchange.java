@@ -33,12 +33,16 @@ final class Exchange {
     private final Map<NodeId, SignedStatement> statements = new TreeMap<>();
     private final Map<NodeId, RecoverySignature> signatures = new TreeMap<>();
 
+    /** Whether a record was refused, so that no survivor's earlier statement will do. */
+    private boolean renewed;
+
     /** The JSON of the file, in hex. The statements are the lines of one record, which may still lack some. */
     record Content(
             String genesis,
             List<String> survivors,
             List<String> statements,
-            List<String> signatures) {
+            List<String> signatures,
+            boolean renewed) {
         Content {
             requireNonNull(genesis, "it names no genesis");
             survivors = List.copyOf(survivors);
@@ -70,6 +74,7 @@ final class Exchange {
                     "%s names %d survivors, and --lost leaves %d or other ones: all owners must name the same lost voters. If another voter is lost now, start a new file"
                             .formatted(path, content.survivors().size(), survivors.size()));
         }
+        renewed = content.renewed();
         try {
             RecoveryRecord.fromBytes(Bytes.fromHex(String.join("", content.statements())))
                     .statements()
@@ -96,6 +101,17 @@ final class Exchange {
 
     void add(RecoverySignature signature) {
         signatures.put(NodeId.of(signature.signer()), signature);
+    }
+
+    /** Starts over. Every survivor must state anew before any signs, or each signature outdates another's statement. */
+    void renew() {
+        statements.clear();
+        signatures.clear();
+        renewed = true;
+    }
+
+    boolean needsNewStatement(Voter voter) {
+        return renewed && !statements.containsKey(voter.id());
     }
 
     Optional<SignedStatement> statement(Voter voter) {
@@ -132,6 +148,7 @@ final class Exchange {
                                 lines(record().toBytes()),
                                 signatures.values().stream()
                                         .map(one -> one.toBytes().toHex())
-                                        .toList())));
+                                        .toList(),
+                                renewed)));
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.timenet.recovery;
 
 import io.timecoin.api.Calls;
 import io.timecoin.api.RecoveryCalls;
+import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Terminal;
@@ -121,15 +122,33 @@ public final class RecoveryRun {
         }
         requireSafe(prognosis);
         confirm("Recover the chain?");
+        try {
+            declareAndSign(nodes, genesis, prognosis, exchange);
+        } catch (CommandException e) {
+            if (!isRefusalOfRecord(e)) {
+                throw e;
+            }
+            terminal.say("a survivor refuses the record: collecting all statements again");
+            exchange.renew();
+            declareAndSign(nodes, genesis, prognosis, exchange);
+        }
+    }
+
+    private void declareAndSign(
+            OwnNodes nodes, Genesis genesis, Prognosis prognosis, Exchange exchange)
+            throws IOException, InterruptedException {
         if (declare(nodes, prognosis, exchange)) {
+            RecoveryPlan plan = exchange.record().plan(genesis, new Ed25519());
             sign(
                     nodes,
-                    new Prognosis(
-                            voters,
-                            counted.lost(),
-                            Optional.of(exchange.record().plan(genesis, new Ed25519()))),
+                    new Prognosis(prognosis.voters(), prognosis.lost(), Optional.of(plan)),
                     exchange);
         }
+    }
+
+    private static boolean isRefusalOfRecord(CommandException failure) {
+        return failure.getCause() instanceof RpcException refusal
+                && refusal.reason().equals("RECOVERY_REFUSED");
     }
 
     private static List<Voter> own(Voters voters) {
@@ -161,16 +180,19 @@ public final class RecoveryRun {
     }
 
     private List<Voter> lost(Voters voters, Genesis genesis) {
+        List<Voter> silent = voters.those(Voter.Reach.SILENT);
+        if (order.lost().isEmpty() && silent.isEmpty() && voters.awaitsHandover()) {
+            return List.of();
+        }
         if (voters.isHealthy(Duration.ofSeconds(genesis.blockIntervalSeconds()), clock.instant())) {
             throw CommandException.failed(
                     "the chain has its quorum of %d and produces blocks: there is nothing to recover. To replace a lost masternode, see docs/disaster-recovery.md"
                             .formatted(voters.quorum()));
         }
-        List<Voter> silent = voters.those(Voter.Reach.SILENT);
         if (!order.lost().isEmpty()) {
             return voters.lost(order.lost());
         }
-        if (silent.isEmpty() ? voters.awaitsHandover() : order.dryRun()) {
+        if (order.dryRun() && !silent.isEmpty()) {
             return silent;
         }
         throw CommandException.badInput(
@@ -267,9 +289,11 @@ public final class RecoveryRun {
         // A file that cannot be written must fail before any node stops voting.
         exchange.save();
         for (Voter voter : own(prognosis.voters())) {
+            boolean renew = exchange.needsNewStatement(voter);
             SignedStatement statement =
                     nodes.ask(
-                            voter, node -> RecoveryCalls.declare(node, ids(prognosis.survivors())));
+                            voter,
+                            node -> RecoveryCalls.declare(node, ids(prognosis.survivors()), renew));
             exchange.add(statement);
             terminal.say(voter.label() + " has stopped voting and made its statement");
         }

@@ -77,7 +77,7 @@ record Voters(NodeStatus head, List<Voter> all) {
 
     /** Whether payments wait for a lock handover. A recovery ends that wait even if no voter is lost. */
     boolean awaitsHandover() {
-        return head.seats().handover() < head.seats().set();
+        return head.seats().set() > 0 && !head.seats().quorumTookOver();
     }
 
     /** Whether a name or ID means a voter that can be given up. */

@@ -11,6 +11,7 @@ import io.timecoin.node.crypto.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The steps of a recovery from a lost quorum as typed calls. Each may be repeated. All but {@link #state} need the node's
@@ -53,16 +54,23 @@ public final class RecoveryCalls {
     /** The statement that {@link #declare} would sign; changes nothing. */
     public static Statement preview(RpcClient node, Collection<NodeId> survivors)
             throws RpcException, InterruptedException {
-        return Statement.fromBytes(inParts(node, "previewrecovery", survivors));
+        return Statement.fromBytes(
+                inParts(node, "previewrecovery", offset -> List.of(hex(survivors), offset)));
     }
 
-    /** Stops the node's voting and approving, durably. The same survivors give the same statement, until a record is refused. */
-    public static SignedStatement declare(RpcClient node, Collection<NodeId> survivors)
+    /** Stops the node's voting and approving, durably. The same survivors give the same statement.
+     *
+     * @param renew makes a new one nevertheless, which encloses any record that the node has signed
+     */
+    public static SignedStatement declare(
+            RpcClient node, Collection<NodeId> survivors, boolean renew)
             throws RpcException, InterruptedException {
-        return SignedStatement.fromBytes(inParts(node, "declarerecovery", survivors));
+        return SignedStatement.fromBytes(
+                inParts(node, "declarerecovery", offset -> List.of(hex(survivors), offset, renew)));
     }
 
-    private static Bytes inParts(RpcClient node, String method, Collection<NodeId> survivors)
+    private static Bytes inParts(
+            RpcClient node, String method, IntFunction<List<Object>> parameters)
             throws RpcException, InterruptedException {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         Bytes part;
@@ -70,9 +78,7 @@ public final class RecoveryCalls {
             part =
                     node.call(
                             new Call<>(
-                                    method,
-                                    List.of(hex(survivors), whole.size()),
-                                    RecoveryCalls::bytes));
+                                    method, parameters.apply(whole.size()), RecoveryCalls::bytes));
             whole.writeBytes(part.toArray());
         } while (part.length() == PART_BYTES);
         return Bytes.of(whole.toByteArray());

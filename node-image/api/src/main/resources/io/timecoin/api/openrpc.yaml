@@ -639,7 +639,7 @@ methods:
     x-command: declare-recovery
     summary: >-
       For administrators, stops voting and approving durably and signs a statement. With the same survivors, it returns
-      the same statement, unless the node has refused a record since.
+      the same statement.
     params:
       - name: survivors
         summary: The node IDs of all voters that recover together.
@@ -649,6 +649,10 @@ methods:
         summary: The bytes read so far. An answer holds 512 KiB, and a shorter one is the last.
         required: false
         schema: {type: integer, minimum: 0}
+      - name: renew
+        summary: Signs a new statement even for the same survivors, after a node has refused their record.
+        required: false
+        schema: {type: boolean}
     result: {name: statement, schema: {$ref: '#/components/schemas/Hex'}}
     examples:
       - name: one survivor, shortened

@@ -67,7 +67,10 @@ final class Newcomers {
         // has just joined.
         RuleSettings impatient =
                 new RuleSettings(
-                        Duration.ofDays(1), Timescale.USUAL.hour(), Timescale.USUAL.week(), Instant.MIN);
+                        Duration.ofDays(1),
+                        Timescale.USUAL.hour(),
+                        Timescale.USUAL.week(),
+                        Instant.MIN);
         network.nodes().forEach(node -> node.setup().configure(impatient));
         network.startAll();
         chain.await(() -> network.reached(2), "the first blocks are decided");

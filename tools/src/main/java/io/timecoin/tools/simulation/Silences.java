@@ -18,7 +18,8 @@ final class Silences {
 
     /** An hour of six blocks, as on the main network. */
     private static final Timescale SLOW_BLOCKS =
-            Timescale.shortened(Duration.ofSeconds(10), Duration.ofMinutes(1), Timescale.USUAL.week());
+            Timescale.shortened(
+                    Duration.ofSeconds(10), Duration.ofMinutes(1), Timescale.USUAL.week());
 
     /** Blocks with a registration each: those of the short hour, and as many for the motion. */
     private static final int REGISTRATIONS = 30;

@@ -14,7 +14,8 @@ record Timescale(Duration interval, Duration hour, Duration week) {
 
     /** Two-second blocks and the default timeouts, which a scenario does not reach. */
     static final Timescale USUAL =
-            new Timescale(VirtualNetwork.BLOCK_INTERVAL, DEFAULTS.awayAfter(), DEFAULTS.absentAfter());
+            new Timescale(
+                    VirtualNetwork.BLOCK_INTERVAL, DEFAULTS.awayAfter(), DEFAULTS.absentAfter());
 
     /** These times, unless the system property simulation.realTime asks for those of the main network. A real week takes minutes. */
     static Timescale shortened(Duration interval, Duration hour, Duration week) {

@@ -27,6 +27,9 @@ public record RecoveryState(
 
     private static final int VERSION = 1;
 
+    /** In place of the statement's position in the record, which saves storing a full mempool twice. */
+    private static final int APART = -1;
+
     public RecoveryState {
         completed = List.copyOf(completed);
     }
@@ -34,8 +37,13 @@ public record RecoveryState(
     /** The stored form. */
     public Bytes toBytes() {
         BincodeWriter out = new BincodeWriter().u32(VERSION);
-        return out.list(statement.stream().toList(), one -> out.bytes(one.toBytes()))
-                .list(signed.stream().toList(), record -> out.bytes(record.toBytes()))
+        int position =
+                signed.flatMap(record -> statement.map(record.statements()::indexOf)).orElse(APART);
+        return out.list(signed.stream().toList(), record -> out.bytes(record.toBytes()))
+                .u32(position)
+                .list(
+                        statement.filter(_ -> position == APART).stream().toList(),
+                        one -> out.bytes(one.toBytes()))
                 .list(completed, id -> out.text(id.toString()))
                 .toBytes();
     }
@@ -51,12 +59,21 @@ public record RecoveryState(
         if (version != VERSION) {
             throw in.malformed("version " + version + ", this node reads version " + VERSION);
         }
+        Optional<RecoveryRecord> signed =
+                in.list(Long.BYTES, () -> RecoveryRecord.fromBytes(in.bytes())).stream()
+                        .findFirst();
+        int position = in.u32();
+        Optional<SignedStatement> apart =
+                in.list(Long.BYTES, () -> SignedStatement.fromBytes(in.bytes())).stream()
+                        .findFirst();
+        List<SignedStatement> enclosed = signed.map(RecoveryRecord::statements).orElse(List.of());
+        if (position < APART || position >= enclosed.size()) {
+            throw in.malformed("the record has no statement " + position);
+        }
         RecoveryState state =
                 new RecoveryState(
-                        in.list(Long.BYTES, () -> SignedStatement.fromBytes(in.bytes())).stream()
-                                .findFirst(),
-                        in.list(Long.BYTES, () -> RecoveryRecord.fromBytes(in.bytes())).stream()
-                                .findFirst(),
+                        position == APART ? apart : Optional.of(enclosed.get(position)),
+                        signed,
                         in.list(Long.BYTES, () -> RecoveryId.parse(in.text())));
         in.end();
         return state;

@@ -78,10 +78,13 @@ public final class RecoveryTracker {
     public void configure(List<RecoveryId> ids) {
         configured = List.copyOf(ids);
         if (!ids.isEmpty()) {
-            List<RecoveryId> reached =
-                    state.completed().stream().filter(id -> id.height() <= chain.height()).toList();
-            state = new RecoveryState(state.statement(), state.signed(), reached);
+            state = new RecoveryState(state.statement(), state.signed(), stillInChain());
         }
+    }
+
+    /** The completed recoveries whose blocks no reset has removed. */
+    private List<RecoveryId> stillInChain() {
+        return state.completed().stream().filter(id -> id.height() <= chain.height()).toList();
     }
 
     /** The recoveries that belong to this node's chain, whether it has reached them or not, oldest first. */
@@ -186,14 +189,14 @@ public final class RecoveryTracker {
         return new RecoveryAnswer.Declared(signed);
     }
 
-    /** Lets this node vote again. That is safe while it has signed no record, because a record needs every survivor. */
+    /** Lets this node vote again. That is safe while it has signed no record, because a record needs every survivor. After a reset, it also forgets the recoveries whose blocks it no longer has. */
     public RecoveryAnswer withdraw() {
         if (!signedBlocks().isEmpty()) {
             return refused(
                     "this node has signed a recovery record, which may be complete; finish the recovery instead");
         }
-        if (state.statement().isPresent()) {
-            resume(state.completed());
+        if (state.statement().isPresent() || !stillInChain().equals(state.completed())) {
+            resume(stillInChain());
         }
         return new RecoveryAnswer.Withdrawn();
     }

@@ -285,6 +285,9 @@ class RecoveryTrackerTest {
         node.configure(List.of(rival));
         assertThat(node.awaited()).contains(rival);
         assertThat(node.accepts(own)).isFalse();
+
+        first.node().withdraw();
+        assertThat(first.node().awaited()).isEmpty();
     }
 
     @Test

@@ -43,9 +43,6 @@ final class RecoveryMethods {
     /** A statement whose later parts are still to be read; guarded by {@code this}. */
     private Bytes unread = Bytes.EMPTY;
 
-    /** Whether the last record was refused, so that the survivors need new statements. */
-    private volatile boolean refusedRecord;
-
     private RecoveryMethods(NodeQuery node) {
         this.node = node;
     }
@@ -55,7 +52,10 @@ final class RecoveryMethods {
         return List.of(
                 new Method("getrecovery", List.of(), _ -> recovery.state()),
                 new Method("previewrecovery", List.of("survivors", "offset"), recovery::preview),
-                new Method("declarerecovery", List.of("survivors", "offset"), recovery::declare),
+                new Method(
+                        "declarerecovery",
+                        List.of("survivors", "offset", "renew"),
+                        recovery::declare),
                 new Method("stagerecovery", List.of("offset", "hex"), recovery::stage),
                 new Method("signrecovery", List.of("accept_loss", "record"), recovery::sign),
                 new Method("completerecovery", List.of("signatures", "record"), recovery::complete),
@@ -93,10 +93,10 @@ final class RecoveryMethods {
                 node.recovery()
                         .statement()
                         .filter(signed -> signed.statement().survivors().equals(survivors));
-        if (earlier.isPresent() && !refusedRecord) {
+        boolean renew = parameters.optionalTruth("renew", false);
+        if (earlier.isPresent() && !renew) {
             return firstPart(earlier.get().toBytes());
         }
-        refusedRecord = false;
         return ask(new RecoveryRequest.Declare(survivors));
     }
 
@@ -180,12 +180,7 @@ final class RecoveryMethods {
     }
 
     private JsonNode ask(RecoveryRequest request) throws CallException, InterruptedException {
-        RecoveryAnswer answer = node.recover(request);
-        if (request instanceof RecoveryRequest.Sign) {
-            refusedRecord =
-                    answer instanceof RecoveryAnswer.Refused refused && !refused.temporary();
-        }
-        return switch (answer) {
+        return switch (node.recover(request)) {
             case RecoveryAnswer.Previewed(var statement) -> firstPart(statement.toBytes());
             case RecoveryAnswer.Declared(var statement) -> firstPart(statement.toBytes());
             case RecoveryAnswer.Signed(var signature) -> hex(signature.toBytes());

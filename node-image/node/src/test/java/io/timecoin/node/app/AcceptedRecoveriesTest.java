@@ -60,7 +60,8 @@ class AcceptedRecoveriesTest {
         node.start();
         try (RpcClient client = new RpcClient(node.access())) {
             SignedStatement statement =
-                    RecoveryCalls.declare(client, List.of(NodeId.of(node.signer().publicKey())));
+                    RecoveryCalls.declare(
+                            client, List.of(NodeId.of(node.signer().publicKey())), false);
             int copies = (3 << 20) / statement.toBytes().length();
             RecoveryCalls.stage(client, new RecoveryRecord(Collections.nCopies(copies, statement)));
 

@@ -107,6 +107,7 @@ final class FakeNode implements NodeQuery {
     private volatile boolean stopping;
     private volatile boolean finalized;
     private volatile boolean stopped;
+    private Optional<SignedStatement> declared = Optional.empty();
     private volatile long lowestBlock = 1;
     private volatile CertifiedBlock onlyBlock = GENESIS;
     private volatile Set<OutPoint> collateral = Set.of();
@@ -328,7 +329,7 @@ final class FakeNode implements NodeQuery {
 
     @Override
     public RecoveryState recovery() {
-        return RecoveryState.NONE;
+        return new RecoveryState(declared, Optional.empty(), List.of());
     }
 
     /** Answers in a way that shows the request. */
@@ -338,8 +339,14 @@ final class FakeNode implements NodeQuery {
         return switch (request) {
             case RecoveryRequest.Preview(var survivors) ->
                     new RecoveryAnswer.Previewed(statement(survivors));
-            case RecoveryRequest.Declare(var survivors) ->
-                    new RecoveryAnswer.Declared(new SignedStatement(statement(survivors), none));
+            case RecoveryRequest.Declare(var survivors) -> {
+                Signature signature =
+                        declared.isEmpty()
+                                ? none
+                                : Signature.fromHex("01".repeat(Signature.LENGTH));
+                declared = Optional.of(new SignedStatement(statement(survivors), signature));
+                yield new RecoveryAnswer.Declared(declared.orElseThrow());
+            }
             case RecoveryRequest.Sign(_, boolean acceptLoss) ->
                     new RecoveryAnswer.Signed(
                             new RecoverySignature(

@@ -108,6 +108,7 @@ class ParameterEffectTest {
                 new Pair("declarerecovery.survivors", "[]", "[" + UNKNOWN + "]"),
                 new Pair("previewrecovery.offset", "0", "1", "'survivors':[]"),
                 new Pair("declarerecovery.offset", "0", "1", "'survivors':[]"),
+                new Pair("declarerecovery.renew", "false", "true", "'survivors':[]"),
                 new Pair("stagerecovery.offset", "0", "1", "'hex':'00'"),
                 new Pair("stagerecovery.hex", "'00'", "'0000'", "'offset':0"),
                 new Pair("signrecovery.accept_loss", "false", "true", "'record':" + RECORD),
@@ -150,6 +151,7 @@ class ParameterEffectTest {
         node.money().reward(2);
         node.money().addPrunedHistory();
         call("subscribe", "['masternodes']");
+        call("declarerecovery", "[[]]");
         call(
                 "sendrawtransaction",
                 DOCUMENT.method("sendrawtransaction")

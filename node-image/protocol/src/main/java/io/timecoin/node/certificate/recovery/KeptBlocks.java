@@ -33,7 +33,7 @@ record KeptBlocks(Genesis genesis, Statement highest, SignatureVerifier signatur
                 .orElseGet(() -> prevoted.map(Statement.Prevoted::block).stream().toList());
     }
 
-    /** One faulty survivor must not choose these blocks: the record needs a statement of every survivor, and is verified. */
+    /** One faulty survivor must not be able to make blocks up: the record needs a statement of every survivor, and is verified. */
     private List<Block> aboveHead(RecoveryRecord record, Optional<Statement.Prevoted> prevoted) {
         RecoveryPlan earlier = record.plan(genesis, signatures);
         List<Statement> stated =

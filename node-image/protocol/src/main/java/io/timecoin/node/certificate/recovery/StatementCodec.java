@@ -29,9 +29,6 @@ final class StatementCodec {
     /** In place of a number: the part itself follows. */
     private static final int NEW = 0;
 
-    /** Records within records. Each stands for a survivor that was lost, or a statement that was withdrawn. */
-    private static final int MAX_DEPTH = 100;
-
     private StatementCodec() {}
 
     static Bytes write(Consumer<Writer> content) {
@@ -108,8 +105,8 @@ final class StatementCodec {
         }
 
         RecoveryRecord record() {
-            if (++depth > MAX_DEPTH) {
-                throw in.malformed("records are nested more than " + MAX_DEPTH + " deep");
+            if (depth++ > RecoveryRecord.MAX_ENCLOSED) {
+                throw in.malformed("its records are nested too deeply");
             }
             RecoveryRecord record = new RecoveryRecord(in.list(Signature.LENGTH, this::signed));
             depth--;
