@@ -31,7 +31,7 @@ class LabelTest {
         assertThat(shell.out().lines())
                 .containsExactly(
                         "ADDRESS                                 LABEL  KIND",
-                        shell.address() + "  rent   own",
+                        "%-38s  rent   own".formatted(shell.address()),
                         OTHER + "  -      watched");
 
         shell.offline("wallet", "addresses");

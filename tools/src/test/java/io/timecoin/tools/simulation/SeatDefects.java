@@ -102,7 +102,7 @@ final class SeatDefects {
                             "Scaled awaits the endorsement",
                             "operator.rollout.network.Network",
                             "awaitedSeats",
-                            new Defect.CallReturns("seatsHeld", 100),
+                            new Defect.CallReturns("votesHeld", 100),
                             Scenario.TWO_JOIN_FOUR,
                             "Scaled is true"));
 
