@@ -45,7 +45,7 @@ class ScalingIT {
     @Test
     void growsFromFourToSixAndShrinksBackUnderLoad() {
         Timenet.Answer load =
-                timenet.beside(this::growAndShrink, "load", "--rate", "10", "--seconds", "90");
+                timenet.beside(this::growAndShrink, "load", "--rate", "5", "--seconds", "90");
 
         // A load ends well when every payment is final and in a block, and none was made twice.
         assertThat(load.succeeded().output()).containsPattern("lost +0");

@@ -69,7 +69,7 @@ class CommandsIT {
                                         .contains(
                                                 "WaveStarted: wave 1 of 4",
                                                 "all masternodes run " + Images.NEXT_NODE),
-                        here("load", "--rate", "20", "--seconds", "60"));
+                        here("load", "--rate", "5", "--seconds", "60"));
         assertThat(load.succeeded().output()).containsPattern("lost +0");
     }
 

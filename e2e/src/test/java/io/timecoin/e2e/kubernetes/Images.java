@@ -18,12 +18,16 @@ final class Images {
     static final String OPERATOR = "time-operator:1.1.0";
     static final String NEXT_OPERATOR = "time-operator:1.1.1";
 
-    /** Archives of all but the one that is nowhere. */
-    static final List<Path> ARCHIVES =
+    /** Archives for a cluster that only upgrades. Every worker unpacks each of them. */
+    static final List<Path> FOR_UPGRADES =
             List.of(
                     SharedImages.archive(NODE, Map.of()),
                     SharedImages.archive(NEXT_NODE, Map.of()),
-                    SharedImages.archive(OPERATOR, Map.of()),
+                    SharedImages.archive(OPERATOR, Map.of()));
+
+    /** Archives of the others, except the one that is nowhere. */
+    static final List<Path> FOR_FAULTS =
+            List.of(
                     SharedImages.archive(NEXT_OPERATOR, Map.of()),
                     SharedImages.archive(FOREIGN_NODE, Map.of("TIME_NETWORK", "Mainnet")));
 

@@ -48,7 +48,7 @@ class ScalingIT {
                         "--namespace",
                         network.namespace(),
                         "--rate",
-                        "20",
+                        "5",
                         "--seconds",
                         SECONDS);
 

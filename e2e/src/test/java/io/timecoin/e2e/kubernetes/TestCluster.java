@@ -37,6 +37,7 @@ final class TestCluster implements AutoCloseable {
                         SourceCluster source = new SourceCluster(machine);
                         boolean found = source.isRunning();
                         source.start();
+                        Images.FOR_FAULTS.forEach(source::load);
                         yield new TestCluster(source, found ? () -> {} : source::delete);
                     }
                     case KIND -> {
@@ -50,7 +51,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     private void install() {
-        Images.ARCHIVES.forEach(cluster::load);
+        Images.FOR_UPGRADES.forEach(cluster::load);
         kubectl("apply", "-k", manifests().resolve("operator").toString());
         // A cluster that was found may run an operator of another build under the same tag.
         kubectl("-n", OPERATOR_NAMESPACE, "rollout", "restart", "deployment/time-operator");
