@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.spec.RecoverySpec;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.timenet.place.Documents;
 import io.timecoin.timenet.place.PlacedNetwork;
 import io.timecoin.timenet.place.RunningNodes;
@@ -73,16 +74,21 @@ record ManagedRecovery(Machine machine, PlacedNetwork network, WaitLimit limit)
         return new Documents()
                 .withLost(
                         desired,
-                        members.stream()
-                                .filter(member -> isAmong(member, lost))
-                                .map(MemberStatus::pod)
+                        Masternodes.of(desired.getSpec()).stream()
+                                .map(Masternodes.Wanted::name)
+                                .filter(name -> isAmong(name, members, lost))
                                 .toList());
     }
 
-    /** Other owners may use the same names, so a name counts only where the key is gone and its ID with it. */
-    private static boolean isAmong(MemberStatus member, Map<NodeId, String> lost) {
-        String id = member.nodeId();
-        return id == null ? lost.containsValue(member.pod()) : lost.containsKey(NodeId.fromHex(id));
+    /** Other owners may use the same names, so a name counts only where the key is gone, and with it the ID and the status line. */
+    private static boolean isAmong(
+            String name, List<MemberStatus> members, Map<NodeId, String> lost) {
+        return members.stream()
+                .filter(member -> member.pod().equals(name))
+                .findFirst()
+                .map(MemberStatus::nodeId)
+                .map(id -> lost.containsKey(NodeId.fromHex(id)))
+                .orElseGet(() -> lost.containsValue(name));
     }
 
     @Override
