@@ -84,7 +84,10 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                                 Distribution.ofCheckout(checkout),
                                 new TrainedCaches(
                                         runtime.caches(),
-                                        new TrainingRun(runtime.java(), clock, say)));
+                                        new TrainingRun(runtime.java(), clock, say)),
+                                isTestnet(name)
+                                        ? new TestnetTraining(runtime, say).cacheOf(checkout)
+                                        : Optional.empty());
         writer(new Base.Scratch(runtime), Processor.here()).archive(image, file);
     }
 
@@ -131,7 +134,8 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                         name,
                         settings,
                         Distribution.ofCheckout(checkout).with(processor.natives(checkout)),
-                        Training.NONE);
+                        Training.NONE,
+                        Optional.empty());
     }
 
     private ContainerImage trainedOperator(
@@ -158,13 +162,15 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
             ImageReference name,
             Map<String, String> settings,
             Distribution distribution,
-            Training training)
+            Training training,
+            Optional<Path> testnetCache)
             throws IOException {
         ImageBuild build =
                 new ImageBuild(
                         new ImageStore(work.resolve("nodes")), distribution, training, clock);
         return isTestnet(name)
-                ? TestnetImage.of(name, settings, build.build(name, Map.of()), checkout)
+                ? TestnetImage.of(
+                        name, settings, build.build(name, Map.of()), checkout, testnetCache)
                 : NodeImage.of(name, build.build(name, settings));
     }
 

@@ -7,6 +7,7 @@ import io.timecoin.cli.Version;
 import io.timecoin.cli.machine.Directories;
 import io.timecoin.cli.machine.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.image.NativeCode;
 import io.timecoin.timenet.testnet.HealthProbe;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** A whole test network as a container image: the node, and the local platform that supervises it. */
 final class TestnetImage {
@@ -29,8 +31,14 @@ final class TestnetImage {
     /** So that equal content is an equal layer. */
     private static final Instant MANIFEST_TIME = Instant.EPOCH.plusSeconds(1);
 
-    private static final List<String> JVM_FLAGS =
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xmx192m");
+    static final List<String> JVM_FLAGS =
+            List.of(
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:-UsePerfData",
+                    "-Xmx192m",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--sun-misc-unsafe-memory-access=allow");
 
     private TestnetImage() {}
 
@@ -38,28 +46,34 @@ final class TestnetImage {
      * The container image of a built node and the checkout's command line.
      *
      * @param settings variables of the container
+     * @param cache that was trained with the command line, where there is one
      */
     static ContainerImage of(
-            ImageReference name, Map<String, String> settings, Image node, Path checkout)
+            ImageReference name,
+            Map<String, String> settings,
+            Image node,
+            Path checkout,
+            Optional<Path> cache)
             throws IOException {
         Directories directories = new Directories(TestnetLayout.STATE, TestnetLayout.DATA);
         ImageReference bundled = ImageReference.parse(TestnetLayout.NODE_IMAGE);
         Path place = directories.images().resolve(bundled.name()).resolve(bundled.tag());
         Path natives = place.resolve("native");
-        Path lib = checkout.resolve("cli/target/lib");
-        List<Path> jars = StateFiles.names(lib).stream().map(lib::resolve).toList();
+        List<Path> jars = jars(checkout);
 
         Map<String, String> environment = new TreeMap<>(directories.asEnvironment());
         environment.putAll(settings);
         List<String> javaArguments = new ArrayList<>(JVM_FLAGS);
         javaArguments.addAll(NativeCode.flags(natives));
-        javaArguments.addAll(
-                List.of(
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-cp",
-                        LIBRARIES + "/*",
-                        TestnetMain.class.getName()));
+        cache.map(file -> ContainerImage.FOLDER.resolve(file.getFileName()))
+                .map(AotCache::reading)
+                .ifPresent(javaArguments::addAll);
+        // A cache holds for one order of jars, which a wildcard does not keep.
+        String classPath =
+                jars.stream()
+                        .map(jar -> LIBRARIES.resolve(jar.getFileName()).toString())
+                        .collect(Collectors.joining(":"));
+        javaArguments.addAll(List.of("-cp", classPath, TestnetMain.class.getName()));
         List<String> healthCheck = new ArrayList<>(JVM_FLAGS);
         healthCheck.addAll(
                 List.of(
@@ -74,6 +88,10 @@ final class TestnetImage {
             layers.add(Layers.files("cache", List.of(node.cache()), place));
         }
         layers.add(Layers.files("timenet", jars, LIBRARIES));
+        if (cache.isPresent()) {
+            layers.add(
+                    Layers.files("cache of timenet", List.of(cache.get()), ContainerImage.FOLDER));
+        }
         layers.add(manifest(node, place));
         return new ContainerImage(
                 name,
@@ -90,6 +108,11 @@ final class TestnetImage {
                 node.nativeLibraries(),
                 layers,
                 healthCheck);
+    }
+
+    static List<Path> jars(Path checkout) {
+        Path lib = checkout.resolve("cli/target/lib");
+        return StateFiles.names(lib).stream().sorted().map(lib::resolve).toList();
     }
 
     /** The file by which the local platform finds the node; in the store, only its owner may read it. */
