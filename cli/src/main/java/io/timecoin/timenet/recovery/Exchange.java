@@ -103,7 +103,7 @@ final class Exchange {
         signatures.put(NodeId.of(signature.signer()), signature);
     }
 
-    /** Starts over. Every survivor must state anew before any signs, or each signature outdates another's statement. */
+    /** Discards all statements. Every survivor must renew its own before any signs, or they invalidate each other. */
     void renew() {
         statements.clear();
         signatures.clear();

@@ -189,7 +189,7 @@ public final class RecoveryTracker {
         return new RecoveryAnswer.Declared(signed);
     }
 
-    /** Lets this node vote again. That is safe while it has signed no record, because a record needs every survivor. After a reset, it also forgets the recoveries whose blocks it no longer has. */
+    /** Lets this node vote again. That is safe while it has signed no record, because a record needs every survivor. After a reset, it also forgets the recoveries above its head. */
     public RecoveryAnswer withdraw() {
         if (!signedBlocks().isEmpty()) {
             return refused(
