@@ -480,6 +480,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.6</version>
         <configuration>
+          <!-- By default it also runs what begins with "Test", such as TestnetIT. -->
+          <includes>
+            <include>**/*Test.java</include>
+          </includes>
           <argLine>@{argLine} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
