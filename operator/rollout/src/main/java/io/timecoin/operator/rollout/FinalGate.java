@@ -42,9 +42,10 @@ final class FinalGate {
                         .waves(waves)
                         .upgrading(List.of())
                         .deadlineAt(pass.now().plus(patience)));
-        if (!keepSamples) {
-            pass.change(next -> next.passes(0).sampledAt(null).baseline(null));
+        if (keepSamples) {
+            return new Transition.Look();
         }
+        pass.change(next -> next.passes(0).sampledAt(null).baseline(null));
         return pass.waitFor("gates of the whole network");
     }
 

@@ -179,12 +179,13 @@ public final class Forecast {
                 .filter(Duration::isPositive);
     }
 
+    /** The final gate runs during the last wave, and adds only what it asks for beyond that. */
     private Duration usual(int waves) {
         TimeNetworkSpec spec = pass.input().spec();
         return Gates.usualWait(spec, false)
                 .plus(RESTART)
                 .multipliedBy(waves)
-                .plus(Gates.usualWait(spec, true));
+                .plus(Gates.usualWait(spec, true).minus(Gates.usualWait(spec, false)));
     }
 
     /** A masternode counts, or counts no more, with the second block at the latest. */

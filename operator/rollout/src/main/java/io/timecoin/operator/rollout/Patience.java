@@ -81,7 +81,12 @@ final class Patience {
             postpone(pass, blocksDeadline(pass, trial));
         }
         if (isOver(pass)) {
-            return new Transition.Fail(problem, report.isOnlyUnknown());
+            // Blocks that still have time are not why it fails.
+            GateReport overdue =
+                    pass.now().isBefore(blocksDeadline(pass, trial))
+                            ? report.without(GateName.BLOCKS)
+                            : report;
+            return new Transition.Fail(overdue.problem().orElse(problem), report.isOnlyUnknown());
         }
         return pass.waitFor(
                 problem,

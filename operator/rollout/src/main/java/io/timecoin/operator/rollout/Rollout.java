@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.GatesSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -128,7 +129,7 @@ public final class Rollout {
         return pass.current().missedSlots() + pass.input().newlyMissedSlots();
     }
 
-    /** At once after a new intent, which the next pass acts on; else with the next sample. */
+    /** At once after a new intent, which the next pass acts on; else with the next sample, or when the stability gate falls due. */
     private static Duration recheckAfter(
             RolloutPass pass, TimeNetworkStatus previous, TimeNetworkStatus next) {
         List<String> named = named(next);
@@ -136,7 +137,20 @@ public final class Rollout {
         boolean newScaling = !Scaling.intent(next).equals(Scaling.intent(previous));
         return (newIntent || newScaling) && !pass.input().spec().rollout().paused()
                 ? Duration.ZERO
-                : pass.input().spec().rollout().gates().interval().duration();
+                : untilNextLook(pass);
+    }
+
+    private static Duration untilNextLook(RolloutPass pass) {
+        GatesSpec gates = pass.input().spec().rollout().gates();
+        Duration interval = gates.interval().duration();
+        return pass.active()
+                .map(RolloutStatus::baseline)
+                .map(from ->
+                        Duration.between(
+                                pass.now(),
+                                from.at().plus(gates.handshakes().stableFor().duration())))
+                .filter(left -> left.isPositive() && left.compareTo(interval) < 0)
+                .orElse(interval);
     }
 
     /** Those whom a wave names; nobody once the rollout has ended. */

@@ -159,7 +159,12 @@ final class Waves {
         if (judged.isEmpty() && !waiting.isEmpty()) {
             return waitForLeave(pass, waiting);
         }
-        Trial trial = Patience.trial(pass, judged, false);
+        Trial ofWave = Patience.trial(pass, judged, false);
+        // The whole network is judged during the last wave, so that the final gate has its samples.
+        Trial trial =
+                waiting.isEmpty() && isLast(pass)
+                        ? ofWave.widenedTo(FinalGate.judged(pass))
+                        : ofWave;
         Sampling sampling = Patience.judge(pass, trial);
         if (!sampling.isPassed()) {
             return Patience.waitOrFail(pass, trial, sampling.report());
@@ -176,9 +181,13 @@ final class Waves {
                                 wave.waves(),
                                 Words.few(wave.upgrading()),
                                 missed(wave)));
-        return judged.equals(FinalGate.judged(pass))
+        return trial.judged().equals(FinalGate.judged(pass))
                 ? new Transition.ToFinalGate(true)
                 : new Transition.NextWave();
+    }
+
+    private static boolean isLast(RolloutPass pass) {
+        return pass.network().masternodes(one -> !one.isAssigned(pass.target().id())).isEmpty();
     }
 
     /** The blocks gate measures again after a missed slot, so a wave can pass in spite of one. */

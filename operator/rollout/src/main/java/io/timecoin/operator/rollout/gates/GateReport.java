@@ -32,6 +32,13 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
         return !passes(name) && holds(other -> other != name);
     }
 
+    /** The verdicts of the other gates. */
+    public GateReport without(GateName name) {
+        Map<GateName, Verdict> others = new EnumMap<>(verdicts);
+        others.remove(name);
+        return new GateReport(others);
+    }
+
     /** What cannot be mended by waiting, in words. */
     public Optional<String> failedForGood() {
         return firstProblem(verdict -> verdict instanceof Verdict.Fail fail && fail.forGood())

@@ -45,7 +45,7 @@ final class PaymentsGate implements Gate {
     /** Where none does, the cause is the chain's and not the image's: a full mempool, or a restore from a backup. */
     private static boolean doOthersApprove(Trial trial) {
         Network network = trial.network();
-        return network.masternodes(other -> !trial.isJudged(other)).stream()
+        return network.masternodes(other -> !trial.isNew(other)).stream()
                 .flatMap(other -> network.answer(other).stream())
                 .anyMatch(status -> status.payments().approves());
     }

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  *
  * @param target the revision that the masternodes shall run
  * @param judged names of the masternodes of the wave, or of all at the end; without those excused
+ * @param proven those of the judged that earlier waves have passed, with which the others are still compared
  * @param amongThemselves whether all go at once, so that they are measured against each other and not against those
  *     that
  *     still run the old revision
@@ -32,10 +34,32 @@ public record Trial(
         Network network,
         Revision target,
         Set<String> judged,
+        Set<String> proven,
         boolean amongThemselves,
         boolean atTheEnd,
         Optional<GateBaseline> baseline,
         Instant now) {
+
+    /** A trial without proven masternodes. */
+    public Trial(
+            TimeNetworkSpec spec,
+            Network network,
+            Revision target,
+            Set<String> judged,
+            boolean amongThemselves,
+            boolean atTheEnd,
+            Optional<GateBaseline> baseline,
+            Instant now) {
+        this(spec, network, target, judged, Set.of(), amongThemselves, atTheEnd, baseline, now);
+    }
+
+    /** The same trial of more masternodes, which are proven. */
+    public Trial widenedTo(Set<String> all) {
+        Set<String> others = new TreeSet<>(all);
+        others.removeAll(judged);
+        return new Trial(
+                spec, network, target, all, others, amongThemselves, atTheEnd, baseline, now);
+    }
 
     /** The same masternodes, whatever was measured before. */
     public Trial withoutBaseline() {
@@ -94,6 +118,11 @@ public record Trial(
         }
         long judgedLive = signers().stream().filter(network::isLive).count();
         return network.lacksOthers() || network.live() - judgedLive >= network.quorum().votes();
+    }
+
+    /** Whether a masternode is judged for the first time, so that it is no measure for others. */
+    boolean isNew(Masternode masternode) {
+        return isJudged(masternode) && !proven.contains(masternode.name());
     }
 
     boolean isJudged(Masternode masternode) {

@@ -165,7 +165,7 @@ final class VersionGate implements Gate {
     private static NodeStatus reference(Trial trial, NodeStatus self) {
         return trial
                 .network()
-                .masternodes(other -> trial.amongThemselves() == trial.isJudged(other))
+                .masternodes(other -> trial.amongThemselves() == trial.isNew(other))
                 .stream()
                 .flatMap(other -> trial.network().answer(other).stream())
                 .findFirst()

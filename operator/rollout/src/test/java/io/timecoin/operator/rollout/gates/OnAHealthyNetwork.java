@@ -35,6 +35,7 @@ abstract class OnAHealthyNetwork {
     Instant now = Instant.EPOCH;
     boolean atTheEnd;
     boolean amongThemselves;
+    Set<String> judged = Set.of("gold-0");
     Optional<GateBaseline> baseline = Optional.empty();
 
     @BeforeEach
@@ -53,14 +54,15 @@ abstract class OnAHealthyNetwork {
         Network network = Network.of(new Observed(masternodes, enrolment, now), now);
         return Gates.judge(
                 new Trial(
-                        spec,
-                        network,
-                        Revision.of(spec),
-                        Set.of("gold-0"),
-                        amongThemselves,
-                        atTheEnd,
-                        baseline,
-                        now));
+                                spec,
+                                network,
+                                Revision.of(spec),
+                                Set.of("gold-0"),
+                                amongThemselves,
+                                atTheEnd,
+                                baseline,
+                                now)
+                        .widenedTo(judged));
     }
 
     void assertFails(String problem) {

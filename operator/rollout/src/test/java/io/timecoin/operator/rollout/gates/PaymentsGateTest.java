@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.status.NodeStatus.Payments;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,15 @@ class PaymentsGateTest extends OnAHealthyNetwork {
 
         List.of("silver-0", "bronze-0", "free-0").forEach(this::refuses);
         assertThat(judge().isPassed()).isTrue();
+    }
+
+    @Test
+    void theLastWaveIsStillComparedWithTheOthers() {
+        judged = Set.of("gold-0", "silver-0", "bronze-0", "free-0");
+
+        refuses("gold-0");
+
+        assertFails("payments: gold-0 is busy");
     }
 
     @ParameterizedTest

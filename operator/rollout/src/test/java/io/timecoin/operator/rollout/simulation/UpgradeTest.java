@@ -46,6 +46,17 @@ class UpgradeTest {
     }
 
     @Test
+    void theFinalGateHasItsSamplesFromTheLastWave() {
+        Scenario scenario = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
+
+        scenario.runUntil(
+                Duration.ofMinutes(5), _ -> scenario.told(EventReason.WAVE_PASSED).size() == 5);
+
+        assertThat(scenario.rollout().step()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(scenario.rollout().image()).isEqualTo("time-node:1.0.1");
+    }
+
+    @Test
     void theStatusNamesThePairsWithoutAConnection() {
         Scenario scenario = Scenario.running(FOUR);
         assertThat(missing(scenario.status())).isEmpty();
