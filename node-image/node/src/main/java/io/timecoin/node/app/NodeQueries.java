@@ -117,9 +117,14 @@ record NodeQueries(
 
     @Override
     public SubmissionOutcome submit(Transaction transaction) throws InterruptedException {
-        SpendProof.expect(chainId, transaction, signatures);
         try {
-            return submissions.submit(transaction, inbox::add, callTimeout(setup.genesis()));
+            return submissions.submit(
+                    transaction,
+                    event -> {
+                        SpendProof.expect(chainId, transaction, signatures);
+                        inbox.add(event);
+                    },
+                    callTimeout(setup.genesis()));
         } catch (TimeoutException e) {
             throw new NodeUnavailableException("the node is busy; look for the transaction later");
         }

@@ -20,6 +20,15 @@ final class OpenPayments {
     /** Whatever is not final by then may never be, as two payments with one coin are, and keeps no room. */
     static final Duration KEPT_FOR = Duration.ofSeconds(5);
 
+    /**
+     * Calls that may wait for room under overload. Fewer than one WebSocket has in work, so that the node reads on and refuses
+     * the rest: unread calls would queue in the socket without any limit.
+     */
+    static final int MOST_WAITING = 32;
+
+    /** Overload has ended when no call has found the room taken for this long. */
+    static final Duration OVERLOAD_ENDS_AFTER = Duration.ofMillis(500);
+
     private final LongSupplier nanoTime;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Condition room = lock.newCondition();
@@ -27,15 +36,49 @@ final class OpenPayments {
     /** When each came in, oldest first. */
     private final Map<Hash, Long> open = new LinkedHashMap<>();
 
+    private int waiting;
+
+    /** The first and the last moment of the newest period in which calls found the room taken. */
+    private long crowdedSince;
+
+    private long crowdedUntil;
+
     /** @param nanoTime a clock that never goes back */
     OpenPayments(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        this.crowdedSince = nanoTime.getAsLong();
+        this.crowdedUntil = crowdedSince;
     }
 
-    /** Waits for room, unless the payment has some already; false if there was none in time. */
+    /**
+     * Waits for room, unless the payment has some already; false if there was none in time. A burst may wait, but once calls have
+     * waited for half of the patience without a break, those beyond {@link #MOST_WAITING} are refused at once.
+     */
     boolean enter(Hash txid, Duration patience) throws InterruptedException {
         long end = nanoTime.getAsLong() + patience.toNanos();
         lock.lockInterruptibly();
+        try {
+            if (nanosToRoom(txid) > 0 && (isOverloaded(patience) || !awaitRoom(txid, end))) {
+                return false;
+            }
+            open.putIfAbsent(txid, nanoTime.getAsLong());
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isOverloaded(Duration patience) {
+        long now = nanoTime.getAsLong();
+        if (now - crowdedUntil > OVERLOAD_ENDS_AFTER.toNanos()) {
+            crowdedSince = now;
+        }
+        crowdedUntil = now;
+        return waiting >= MOST_WAITING && now - crowdedSince >= patience.toNanos() / 2;
+    }
+
+    private boolean awaitRoom(Hash txid, long end) throws InterruptedException {
+        waiting++;
         try {
             for (long wait = nanosToRoom(txid); wait > 0; wait = nanosToRoom(txid)) {
                 long left = end - nanoTime.getAsLong();
@@ -44,10 +87,9 @@ final class OpenPayments {
                 }
                 var _ = room.awaitNanos(Math.min(left, wait));
             }
-            open.putIfAbsent(txid, nanoTime.getAsLong());
             return true;
         } finally {
-            lock.unlock();
+            waiting--;
         }
     }
 

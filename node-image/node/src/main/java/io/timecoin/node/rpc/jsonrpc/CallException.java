@@ -20,7 +20,8 @@ public final class CallException extends Exception {
      * @param message what is wrong and what would be right, in words for the client
      */
     public CallException(ErrorCode code, String reason, String message) {
-        super(message);
+        // An answer, not a defect: under overload, stack traces would cost more than the refusals.
+        super(message, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
         this.code = code;
         this.reason = reason;
     }
