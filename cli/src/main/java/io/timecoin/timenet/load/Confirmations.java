@@ -8,17 +8,17 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Reads blocks, from a height on, and keeps the ids of what stands in them. */
-final class Confirmations {
+public final class Confirmations {
     private final Set<Hash> inBlocks = new HashSet<>();
     private long next;
 
     /** @param first height of the first block that is read */
-    Confirmations(long first) {
+    public Confirmations(long first) {
         this.next = first;
     }
 
     /** Reads the blocks that came since the last call. */
-    void readOn(RpcClient node) throws RpcException, InterruptedException {
+    public void readOn(RpcClient node) throws RpcException, InterruptedException {
         long head = node.call(Calls.blockCount());
         while (next <= head) {
             inBlocks.addAll(node.call(Calls.block(next)).txids());
@@ -27,7 +27,7 @@ final class Confirmations {
     }
 
     /** How many of these are in no block that was read. */
-    int missing(Set<Hash> txids) {
+    public int missing(Set<Hash> txids) {
         return (int) txids.stream().filter(txid -> !inBlocks.contains(txid)).count();
     }
 }

@@ -5,18 +5,13 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.Terminal;
-import io.timecoin.node.chain.Address;
-import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.OwnedKey;
-import io.timecoin.wallet.Spending;
 import io.timecoin.wallet.WalletException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -175,18 +170,11 @@ public final class LoadRun implements AutoCloseable {
 
     private SentSpend spend(LoadCoin coin, int number, int node) {
         OwnedKey receiver = owners.get((number + 1) % owners.size());
-        long value = coin.value() - Math.max(Fees.MINIMUM, coin.value() / Fees.RATE_DIVISOR);
-        Address owner = coin.owner().address(network);
-        Transaction transaction =
-                Spending.sign(
-                                chainId,
-                                List.of(new Coin(coin.outpoint(), coin.value(), owner)),
-                                List.of(Spending.output(value, receiver.address(network))),
-                                _ -> coin.owner().signer(),
-                                Instant.now())
-                        .transaction();
+        Transaction transaction = coin.payTo(receiver.address(network), chainId);
         Hash txid = transaction.txid();
-        LoadCoin made = new LoadCoin(new OutPoint(txid, 0), value, receiver);
+        LoadCoin made =
+                new LoadCoin(
+                        new OutPoint(txid, 0), transaction.outputs().getFirst().value(), receiver);
         long now = System.nanoTime();
         return new SentSpend(txid, transaction, made, now, node, Optional.empty(), now);
     }

@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "money",
         description =
-                "Measures the default local network under steady, peak and burst load, then "
-                        + "with a large UTXO set, and prints medians. A round takes about four minutes.")
+                "Measures the default local network under peak, excessive, steady and burst load, then "
+                        + "with a large UTXO set, and prints medians. A round takes about three minutes.")
 final class BenchMoney extends Benchmark {
 
     @Option(
@@ -55,7 +55,7 @@ final class BenchMoney extends Benchmark {
         Image image = apart.image(IMAGE);
         for (int i = 1; i <= rounds; i++) {
             announce(i, rounds);
-            new MoneyRound(apart, samples).run();
+            new MoneyRound(apart, samples).run(i == rounds);
             if (peer.isPresent()) {
                 peer.get().run();
             }

@@ -1,6 +1,10 @@
 package io.timecoin.tools.bench;
 
+import io.timecoin.api.Calls;
+import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.load.Confirmations;
 import io.timecoin.timenet.load.LoadPlan;
 import io.timecoin.timenet.load.LoadReport;
 import io.timecoin.timenet.load.LoadRun;
@@ -9,54 +13,83 @@ import io.timecoin.wallet.WalletException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
-/** Brings a network up, puts it under three loads and takes it down. */
+/** Brings a network up, puts it under peak, steady, excessive and burst load, and takes it down. */
 record MoneyRound(SeparateMachine apart, Samples samples) {
     private static final Duration GRACE = Duration.ofMinutes(2);
 
     /** Spends of a thousand that are two conflicting ones. */
     private static final int DOUBLE_SPENDS = 10;
 
-    /** Nodes that have just started still compile their code; what runs for longer is measured. */
-    private static final LoadPlan WARM_UP = new LoadPlan(200, 20, 0, GRACE);
+    /** Payments before the measurement: nodes that have just started still compile their code. */
+    private static final int WARM_UP = 15_000;
 
+    private static final int SUSTAINED = 30_000;
+
+    /** Payments for {@link #OVERLOAD_TIME}; those that are refused are used again. */
+    private static final int OVERLOAD = 15_000;
+
+    private static final Duration OVERLOAD_TIME = Duration.ofSeconds(10);
+    private static final Duration REST = Duration.ofMinutes(1);
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final String MISSED = "time_node_slots_missed_total";
     private static final LoadPlan STEADY = new LoadPlan(100, 20, DOUBLE_SPENDS, GRACE);
-
-    /** More than the aim; what a network cannot take it refuses as busy. */
-    private static final LoadPlan SUSTAINED = new LoadPlan(2_000, 60, 0, GRACE);
-
     private static final LoadPlan BURST = new LoadPlan(10_000, 1, 0, GRACE);
 
-    void run() throws IOException, InterruptedException, RpcException, WalletException {
+    /** @param rests whether to wait a minute at the end, and measure the memory then */
+    void run(boolean rests)
+            throws IOException, InterruptedException, RpcException, WalletException {
         try {
             apart.up();
             LocalFunds funds =
                     new LocalFunds(
                             apart.machine(), apart.machine().networks().existing(Optional.empty()));
-            load(funds, WARM_UP);
+            loadSigned(funds);
             LoadReport steady = load(funds, STEADY);
             samples.add(MoneyMeasures.FINALITY_MEDIAN, steady.medianMillis());
             samples.add(MoneyMeasures.FINALITY_LATE, steady.p99Millis());
-            sustain(funds);
+            samples.add(MoneyMeasures.FINALITY_SPREAD, steady.p99Millis() / steady.medianMillis());
             LoadReport burst = load(funds, BURST);
             samples.add(MoneyMeasures.BURST, (double) burst.finalized());
             samples.add(MoneyMeasures.CUT, burst.connectionsLost());
-            samples.addAll(
-                    MoneyMeasures.MEMORY, NodeFigures.read(funds.nodes()).residentMegabytes());
+            if (rests) {
+                Thread.sleep(REST);
+                samples.addAll(
+                        MoneyMeasures.MEMORY_AFTER_LOAD,
+                        NodeFigures.read(funds.nodes()).residentMegabytes());
+            }
         } finally {
             apart.down();
         }
     }
 
-    private void sustain(LocalFunds funds)
+    private void loadSigned(LocalFunds funds)
             throws IOException, InterruptedException, RpcException, WalletException {
+        apart.machine().terminal().say("signing payments");
+        try (SignedLoad load =
+                        new SignedLoad(SignedPayments.make(funds, WARM_UP + SUSTAINED + OVERLOAD));
+                RpcClient node = new RpcClient(funds.access().getFirst().get())) {
+            Confirmations blocks = new Confirmations(node.call(Calls.blockCount()));
+            load.connect(funds);
+            apart.machine().terminal().say("warming up");
+            load.saturate(WARM_UP);
+            apart.machine().terminal().say("paying as fast as the network can");
+            double capacity = sustain(funds, load);
+            apart.machine().terminal().say("offering twice as much");
+            overload(funds, load, 2 * capacity);
+            samples.add(MoneyMeasures.LOST, inNoBlock(load.finalized(), blocks, node));
+        }
+    }
+
+    private double sustain(LocalFunds funds, SignedLoad load)
+            throws IOException, InterruptedException {
         NodeFigures before = NodeFigures.read(funds.nodes());
         Duration ownBefore = ProcessFigures.processorTime(ProcessHandle.current());
-        LoadReport report = load(funds, SUSTAINED);
+        double rate = load.saturate(SUSTAINED);
         Duration own = ProcessFigures.processorTime(ProcessHandle.current()).minus(ownBefore);
         NodeFigures after = NodeFigures.read(funds.nodes());
-        samples.add(MoneyMeasures.SUSTAINED, report.finalPerSecond());
-        samples.add(MoneyMeasures.SUSTAINED_LATE, report.p99Millis());
+        samples.add(MoneyMeasures.SUSTAINED, rate);
         double checks = after.rateSince(before, "time_node_signature_check_seconds_sum");
         double steps = after.rateSince(before, "time_node_step_seconds_sum");
         percent(MoneyMeasures.CHECKS, checks);
@@ -65,9 +98,36 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
         percent(MoneyMeasures.PARSING, after.rateSince(before, "time_node_parsing_seconds_total"));
         percent(MoneyMeasures.PROCESSOR, after.rateSince(before, "time_node_cpu_seconds_total"));
         percent(MoneyMeasures.GENERATOR, (double) own.toNanos() / (after.nanos() - before.nanos()));
+        samples.add(MoneyMeasures.MISSED_SLOTS, after.growthSince(before, MISSED));
+        samples.addAll(MoneyMeasures.MEMORY, after.residentMegabytes());
+        return rate;
+    }
+
+    private void overload(LocalFunds funds, SignedLoad load, double rate)
+            throws IOException, InterruptedException {
+        NodeFigures before = NodeFigures.read(funds.nodes());
+        SignedLoad.Overload answers = load.offer(rate, OVERLOAD_TIME);
+        samples.add(MoneyMeasures.OVERLOAD_FINAL, Samples.percentile(answers.finalMillis(), 99));
+        samples.add(MoneyMeasures.OVERLOAD_BUSY, Samples.percentile(answers.busyMillis(), 99));
+        int refused = answers.busyMillis().size();
+        percent(
+                MoneyMeasures.OVERLOAD_REFUSED,
+                (double) refused / (refused + answers.finalMillis().size()));
         samples.add(
-                MoneyMeasures.MISSED_SLOTS,
-                after.growthSince(before, "time_node_slots_missed_total"));
+                MoneyMeasures.OVERLOAD_MISSED_SLOTS,
+                NodeFigures.read(funds.nodes()).growthSince(before, MISSED));
+    }
+
+    /** How many of the payments are still in no block when the grace is over. */
+    private static int inNoBlock(Set<Hash> payments, Confirmations blocks, RpcClient node)
+            throws RpcException, InterruptedException {
+        long end = System.nanoTime() + GRACE.toNanos();
+        blocks.readOn(node);
+        while (blocks.missing(payments) > 0 && System.nanoTime() - end < 0) {
+            Thread.sleep(LOOK_EVERY);
+            blocks.readOn(node);
+        }
+        return blocks.missing(payments);
     }
 
     private void percent(Measure measure, double share) {

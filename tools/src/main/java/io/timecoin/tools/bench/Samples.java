@@ -95,6 +95,15 @@ final class Samples {
         }
     }
 
+    /** The least value that so many percent of them do not exceed; 0 without any. */
+    static double percentile(List<Double> values, int percent) {
+        return values.stream()
+                .sorted()
+                .skip(Math.max(0, Math.ceilDiv(values.size() * percent, 100) - 1))
+                .findFirst()
+                .orElse(0.0);
+    }
+
     static double median(List<Double> values) {
         List<Double> sorted = new ArrayList<>(values);
         Collections.sort(sorted);
