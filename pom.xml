@@ -28,6 +28,8 @@
   </modules>
 
   <properties>
+    <!-- In virtual machines, tests mostly wait for memory. The flag exists only on Linux. -->
+    <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
     <!-- The version of all modules, programs and images. VersionTest names the manifests that repeat it. -->
     <revision>1.1.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -382,7 +384,7 @@
           <version>3.5.6</version>
           <configuration>
             <!-- These tests mostly wait: the second compiler would only take the processor from what they wait for. -->
-            <argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>@{argLine} ${huge.pages} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -484,7 +486,7 @@
           <includes>
             <include>**/*Test.java</include>
           </includes>
-          <argLine>@{argLine} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
+          <argLine>@{argLine} ${huge.pages} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

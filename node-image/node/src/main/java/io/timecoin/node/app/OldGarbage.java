@@ -6,9 +6,10 @@ import java.util.function.LongSupplier;
 /**
  * Has all garbage collected when the heap has grown. What is under way for a block or two reaches the old generation,
  * and Java looks at that only when the heap is full: a hundred megabytes of garbage would stay with the node.
+ * While payments flow it collects nothing, because they would wait for the pause.
  */
 final class OldGarbage {
-    /** Bytes that a working node lets gather: under the highest load, some ten seconds for a pause of a quarter of one. */
+    /** Bytes that a syncing node lets gather. */
     static final long AT_WORK = 24L << 20;
 
     /** Bytes that a resting node lets gather, where nobody waits for the pause. */
@@ -34,8 +35,8 @@ final class OldGarbage {
     /** Notices what the node reports. Right after a block least is alive, and no vote is due. */
     void notice(NodeReport report) {
         switch (report) {
-            case NodeReport.BlockSynced _ -> working();
-            case NodeReport.BlockCommitted _ when hadPayments -> working();
+            case NodeReport.BlockSynced _ -> syncing();
+            case NodeReport.BlockCommitted _ when hadPayments -> hadPayments = false;
             case NodeReport.BlockCommitted _, NodeReport.SyncFinished _ -> resting();
             default -> {}
         }
@@ -46,8 +47,7 @@ final class OldGarbage {
         hadPayments = true;
     }
 
-    private void working() {
-        hadPayments = false;
+    private void syncing() {
         if (heap.getAsLong() > afterLast + AT_WORK) {
             collect();
         }

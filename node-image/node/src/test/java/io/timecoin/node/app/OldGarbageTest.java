@@ -8,34 +8,20 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class OldGarbageTest {
-    private long alive = 10L << 20;
+    private final long alive = 10L << 20;
     private long heap = alive;
     private int collections;
     private final OldGarbage garbage = new OldGarbage(this::collect, () -> heap);
 
     @Test
-    void paymentsWaitForACollectionOnlyWhenMuchHasGathered() {
-        heap += OldGarbage.AT_WORK;
+    void nothingIsCollectedUntilABlockComesWithoutPayments() {
+        heap += 4 * OldGarbage.AT_WORK;
         blockWithPayments();
         assertThat(collections).isZero();
 
-        heap++;
-        blockWithPayments();
-        assertThat(collections).isOne();
-    }
-
-    @Test
-    void aFullPoolIsNotLookedAtAgainAndAgainButOnceMoreWhenItIsEmpty() {
-        alive += 2 * OldGarbage.AT_WORK;
-        heap = alive;
-        blockWithPayments();
-        blockWithPayments();
-        assertThat(collections).isOne();
-
-        alive -= OldGarbage.AT_WORK;
         emptyBlock();
         emptyBlock();
-        assertThat(collections).isEqualTo(2);
+        assertThat(collections).isOne();
     }
 
     @Test

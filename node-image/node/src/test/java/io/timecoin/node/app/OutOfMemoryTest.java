@@ -25,7 +25,7 @@ class OutOfMemoryTest {
                 .forEach(command::add);
         command.addAll(
                 List.of(
-                        "-Xmx16m",
+                        "-Xmx32m",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Hoarder.class.getName()));
