@@ -3,6 +3,7 @@ package io.timecoin.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import org.junit.jupiter.api.Order;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.timecoin.cli.machine.Directories;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code timenet release} makes, used where neither a JDK nor the checkout is to be found. */
+@Order(1)
 class ReleaseIT {
     private static final String RELEASED = Host.GIVEN + "time-node.deb";
     private static final String NEXT = Host.GIVEN + "next.deb";
