@@ -205,6 +205,16 @@ class MempoolLimitsTest {
         assertThat(finality.size().transactions()).isEqualTo(2);
     }
 
+    @Test
+    void finalOrphansTakeTwoBlocksAtMost() {
+        List<Transaction> sweeps = Stream.generate(() -> world.sweep(6_500)).limit(9).toList();
+        world.loseCoin();
+
+        sweeps.forEach(this::certifyAtOthers);
+
+        assertThat(finality.size().transactions()).isEqualTo(8);
+    }
+
     private List<Transaction> chain(int length) {
         return Stream.iterate(world.payment(), world::paymentAfter).limit(length).toList();
     }

@@ -9,7 +9,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.log.LogFormat;
 import io.timecoin.node.peers.Encryption;
 import io.timecoin.node.settings.Setting;
-import io.timecoin.node.store.PrunedStore;
+import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.sync.Checkpoint;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -281,14 +281,14 @@ public final class ConfigReader {
     private static Long keepBlocks(String text) {
         try {
             long blocks = Long.parseLong(withoutSeparators(text));
-            if (blocks >= PrunedStore.MIN_KEPT) {
+            if (blocks >= Housekeeping.MIN_KEPT) {
                 return blocks;
             }
         } catch (NumberFormatException notANumber) {
             // Said below.
         }
         throw new IllegalArgumentException(
-                "\"" + text + "\" is not a number of blocks from " + PrunedStore.MIN_KEPT + " on");
+                "\"" + text + "\" is not a number of blocks from " + Housekeeping.MIN_KEPT + " on");
     }
 
     private static Hash hash(String text) {

@@ -38,7 +38,7 @@ import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.ChainStore;
-import io.timecoin.node.store.PrunedStore;
+import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.store.StoreRefused;
 import io.timecoin.node.store.StoredState;
 import io.timecoin.node.sync.SyncSettings;
@@ -51,7 +51,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A running node: store, sockets, HTTP and the state machine, put together. */
@@ -99,6 +98,7 @@ final class Node implements AutoCloseable {
         config.trusted().ifPresent(store::require);
         StoredChain chain = storedChain(setup, store);
 
+        open.onClose(Housekeeping.start(store, config.keepBlocks())::close);
         NetworkSettings sockets = NetworkSettings.defaults(config.p2pListen().toSocket());
         PeerGateway gateway = new PeerGateway(sockets);
         open.onClose(gateway.network()::shutdown);
@@ -132,7 +132,7 @@ final class Node implements AutoCloseable {
         EventLoop loop =
                 new EventLoop(
                         timed.steps(core(core, metrics)),
-                        timed.writes(writer(config, store)),
+                        timed.writes(store::write),
                         new ActPerformer(
                                 new SocketActs(gateway.network()),
                                 new NodeLog(clock::now),
@@ -200,12 +200,6 @@ final class Node implements AutoCloseable {
     private static boolean beginsHeartbeat(NodeEvent event) {
         return event instanceof NodeEvent.Started
                 || event instanceof NodeEvent.TimerFired(NodeTimer.HeartbeatDue());
-    }
-
-    private static Consumer<List<Write>> writer(NodeConfig config, ChainStore store) {
-        return config.keepBlocks()
-                .<Consumer<List<Write>>>map(kept -> new PrunedStore(store, kept))
-                .orElse(store::write);
     }
 
     private static RpcSettings rpcSettings(NodeSetup setup, Cookie cookie) {

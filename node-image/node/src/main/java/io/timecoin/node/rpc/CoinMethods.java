@@ -16,7 +16,6 @@ import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
-import io.timecoin.node.store.LedgerIndex;
 import io.timecoin.node.store.TransactionPlace;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -161,21 +160,21 @@ final class CoinMethods {
         Optional<TransactionPlace> before =
                 parameters.has("before") ? Optional.of(place(parameters)) : Optional.empty();
         ArrayNode list = Json.array();
-        for (LedgerIndex.HistoryEntry entry :
-                node.money().history(Bytes.utf8(address), before, limit)) {
-            ObjectNode shown =
-                    list.addObject()
-                            .put("txid", entry.txid().toHex())
-                            .put("height", entry.place().height());
-            Optional<Ledger.Confirmed> confirmed = ledger.at(entry.place());
-            if (confirmed.isPresent()) {
-                long received = Ledger.received(confirmed.get().transaction(), address);
-                long spent = ledger.spent(confirmed.get(), address);
-                shown.put("received", Amounts.decimal(received))
-                        .put("spent", Amounts.decimal(spent));
-            } else {
-                shown.putNull("received").putNull("spent");
-            }
+        BlockReader blocks = new BlockReader(node);
+        for (TransactionPlace place : node.money().history(Bytes.utf8(address), before, limit)) {
+            blocks.at(place)
+                    .ifPresent(confirmed ->
+                            list.addObject()
+                                    .put("txid", confirmed.transaction().txid().toHex())
+                                    .put("height", place.height())
+                                    .put(
+                                            "received",
+                                            Amounts.decimal(
+                                                    Ledger.received(
+                                                            confirmed.transaction(), address)))
+                                    .put(
+                                            "spent",
+                                            Amounts.decimal(Ledger.spent(confirmed, address))));
         }
         return list;
     }

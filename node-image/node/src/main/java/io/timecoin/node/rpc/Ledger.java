@@ -16,7 +16,6 @@ import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.node.store.TransactionPlace;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -88,10 +87,9 @@ record Ledger(NodeQuery node) {
     }
 
     /** Units of 10^-8 TIME of an address that a transaction in a block spends. */
-    long spent(Confirmed confirmed, String address) {
-        Set<OutPoint> inputs = new HashSet<>(confirmed.transaction().spends());
-        return node.money().spentBy(confirmed.block().height()).stream()
-                .filter(utxo -> inputs.contains(utxo.outpoint()))
+    static long spent(BlockReader.Confirmed confirmed, String address) {
+        return confirmed.transaction().spends().stream()
+                .flatMap(input -> Stream.ofNullable(confirmed.spent().get(input)))
                 .filter(utxo -> isOf(utxo.scriptPubkey(), address))
                 .mapToLong(Utxo::value)
                 .sum();

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.Transaction;
@@ -19,14 +18,12 @@ import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.LedgerIndex;
 import io.timecoin.node.store.TransactionPlace;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,14 +38,7 @@ final class TransferMethod {
 
     private static final Pattern CURSOR = Pattern.compile("([0-9]{1,18}):([0-9]{1,9})");
 
-    private static final Comparator<TransactionPlace> CHAIN_ORDER =
-            Comparator.comparingLong(TransactionPlace::height)
-                    .thenComparingInt(TransactionPlace::index);
-
     private final NodeQuery node;
-
-    /** A block, if this node has kept it, and the value and owner of each output that it spends. */
-    private record Loaded(long height, Optional<Block> block, Map<OutPoint, Utxo> spent) {}
 
     private TransferMethod(NodeQuery node) {
         this.node = node;
@@ -76,7 +66,7 @@ final class TransferMethod {
         boolean newestFirst = parameters.optionalTruth("newest_first", false);
         // Read before the index, so that the index holds everything up to here.
         Optional<TransactionPlace> end = newestFirst ? Optional.empty() : endOfChain();
-        List<LedgerIndex.HistoryEntry> entries =
+        List<TransactionPlace> entries =
                 node.money()
                         .asOfNow(money ->
                                 entries(money, addresses, after, newestFirst)
@@ -95,9 +85,12 @@ final class TransferMethod {
             requireNoGap(after, lowest);
         }
         Optional<TransactionPlace> reached =
-                shown > 0 ? Optional.of(entries.get(shown - 1).place()) : after;
+                shown > 0 ? Optional.of(entries.get(shown - 1)) : after;
         Optional<TransactionPlace> next =
-                more ? reached : Stream.concat(reached.stream(), end.stream()).max(CHAIN_ORDER);
+                more
+                        ? reached
+                        : Stream.concat(reached.stream(), end.stream())
+                                .max(TransactionPlace.CHAIN_ORDER);
         return page.put("cursor", next.map(TransferMethod::cursor).orElse(null))
                 .put("more", more)
                 .put("complete_from", lowest > 1 ? lowest : 0);
@@ -121,17 +114,16 @@ final class TransferMethod {
                         new TransactionPlace(block.height(), block.transactions().size() - 1));
     }
 
-    private static Stream<LedgerIndex.HistoryEntry> entries(
+    private static Stream<TransactionPlace> entries(
             LedgerIndex money,
             Set<String> addresses,
             Optional<TransactionPlace> start,
             boolean newestFirst) {
-        List<SortedMerge.Source<LedgerIndex.HistoryEntry>> sources = new ArrayList<>();
+        List<SortedMerge.Source<TransactionPlace>> sources = new ArrayList<>();
         for (String address : addresses) {
             Bytes script = Bytes.utf8(address);
             sources.add((last, limit) -> {
-                Optional<TransactionPlace> from =
-                        last.map(LedgerIndex.HistoryEntry::place).or(() -> start);
+                Optional<TransactionPlace> from = last.or(() -> start);
                 return newestFirst
                         ? money.history(script, from, limit)
                         : money.historyAfter(script, from, limit);
@@ -139,47 +131,33 @@ final class TransferMethod {
         }
         return SortedMerge.of(
                 sources,
-                Comparator.comparing(
-                        LedgerIndex.HistoryEntry::place,
-                        newestFirst ? CHAIN_ORDER.reversed() : CHAIN_ORDER));
+                newestFirst
+                        ? TransactionPlace.CHAIN_ORDER.reversed()
+                        : TransactionPlace.CHAIN_ORDER);
     }
 
-    /** Returns how many of the entries fit into the page. */
-    private int show(List<LedgerIndex.HistoryEntry> entries, Set<String> addresses, ArrayNode list)
+    /** Returns how many of the entries the page covers. */
+    private int show(List<TransactionPlace> entries, Set<String> addresses, ArrayNode list)
             throws InterruptedException {
-        Loaded loaded = new Loaded(-1, Optional.empty(), Map.of());
+        BlockReader blocks = new BlockReader(node);
         int items = 0;
-        for (LedgerIndex.HistoryEntry entry : entries) {
-            if (items >= MAX_ITEMS) {
-                break;
+        int covered = 0;
+        while (covered < entries.size() && items < MAX_ITEMS) {
+            TransactionPlace place = entries.get(covered++);
+            Optional<BlockReader.Confirmed> found = blocks.at(place);
+            if (found.isPresent()) {
+                BlockReader.Confirmed confirmed = found.get();
+                ObjectNode json =
+                        list.addObject()
+                                .put("cursor", cursor(place))
+                                .put("txid", confirmed.transaction().txid().toHex())
+                                .put("height", place.height())
+                                .put("time", confirmed.block().header().timestamp());
+                describe(confirmed.transaction(), confirmed.spent(), addresses, json);
+                items += json.valueStream().mapToInt(JsonNode::size).sum();
             }
-            if (loaded.height() != entry.place().height()) {
-                loaded = load(entry.place().height());
-            }
-            ObjectNode json =
-                    list.addObject()
-                            .put("cursor", cursor(entry.place()))
-                            .put("txid", entry.txid().toHex())
-                            .put("height", entry.place().height());
-            if (loaded.block().isPresent()) {
-                Block block = loaded.block().get();
-                describe(
-                        block.transactions().get(entry.place().index()),
-                        loaded.spent(),
-                        addresses,
-                        json.put("time", block.header().timestamp()));
-            }
-            items += json.valueStream().mapToInt(JsonNode::size).sum();
         }
-        return list.size();
-    }
-
-    private Loaded load(long height) throws InterruptedException {
-        // In this order, a block that pruning has not reached yet comes with its undo data.
-        Map<OutPoint, Utxo> spent =
-                node.money().spentBy(height).stream()
-                        .collect(Collectors.toMap(Utxo::outpoint, utxo -> utxo));
-        return new Loaded(height, node.block(height).map(CertifiedBlock::block), spent);
+        return covered;
     }
 
     private void describe(

@@ -62,6 +62,8 @@ public final class Backup {
             Path unfinished = StoreFiles.unfinished(directory);
             source.copyTo(unfinished, Column.CONSENSUS);
             try (Database copy = Database.open(unfinished)) {
+                // Or the locks in the copy's journal would hide those of this key.
+                JournalWrites.empty(directory, copy);
                 StoreFiles.handOver(copy, identity.key(), promises);
             }
             verifyUnfinished(directory, proof);

@@ -7,15 +7,16 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.core.Write;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.evidence.Evidence;
-import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.masternode.MembershipCodec;
 import io.timecoin.node.recovery.RecoveryState;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,16 +25,31 @@ final class BatchWrites {
     private final Database database;
     private final RowWrites writes;
     private final ChainStore store;
+    private final JournalWrites journal;
+    private final boolean hasJournal;
+    private final TransactionIndex index;
 
-    /** @param store as it is before the write */
-    BatchWrites(Database database, RowWrites writes, ChainStore store) {
+    /**
+     * Nothing is written yet.
+     *
+     * @param store as it is before the write
+     */
+    BatchWrites(Path directory, Database database, RowWrites writes, ChainStore store, int format) {
         this.database = database;
         this.writes = writes;
         this.store = store;
+        this.journal = store.journalWrites(writes);
+        this.hasJournal = Formats.hasJournal(format);
+        this.index = TransactionIndex.of(format, directory, database.rows());
     }
 
     void put(List<Write> batch) {
         batch.forEach(this::put);
+        if (hasJournal) {
+            journal.finish();
+        } else {
+            journal.evictAll();
+        }
         last(batch, Write.KeepRecord.class)
                 .ifPresent(last ->
                         writes.put(Column.CONSENSUS, StoreFiles.RECORD, last.consensusRecord()));
@@ -41,7 +57,7 @@ final class BatchWrites {
         List<CertifiedBlock> commits =
                 all(batch, Write.Commit.class).map(Write.Commit::block).toList();
         List<CertifiedBlock> old =
-                all(batch, Write.KeepOld.class).map(Write.KeepOld::block).toList();
+                adjoining(all(batch, Write.KeepOld.class).map(Write.KeepOld::block).toList());
         putOld(old);
         putHashes(commits, old);
         last(batch, Write.Rebuild.class)
@@ -49,6 +65,11 @@ final class BatchWrites {
                     writes.delete(Column.META, ChainStore.INDEXED);
                     writes.put(Column.META, ChainStore.REBUILT_FOR, StoreCodec.key(last.height()));
                 });
+    }
+
+    /** None if pruning has gone on since they were asked for: they would leave a gap. */
+    private List<CertifiedBlock> adjoining(List<CertifiedBlock> old) {
+        return old.isEmpty() || old.getFirst().height() >= store.lowest() - 1 ? old : List.of();
     }
 
     static <W extends Write> Optional<W> last(List<Write> batch, Class<W> kind) {
@@ -68,18 +89,17 @@ final class BatchWrites {
         switch (write) {
             case Write.Commit commit -> put(commit);
             case Write.ReplaceCertificate(CommitCertificate certificate) -> put(certificate);
-            case Write.Lock lock -> put(lock);
+            case Write.Lock(Transaction transaction, long lockedAt) ->
+                    journal.add(new JournalEntry.Locked(transaction, lockedAt));
             case Write.Contest(OutPoint outpoint, long lockedAt) ->
-                    writes.put(
-                            Column.LOCKS,
-                            Bincode.encode(outpoint),
-                            LedgerCodec.lock(OutputLock.contested(outpoint, lockedAt)));
+                    journal.add(new JournalEntry.Contested(outpoint, lockedAt));
             case Write.Abstain(long through) ->
                     writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, StoreCodec.key(through));
             case Write.Adopted(long set) ->
                     writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(set));
-            case Write.KeepCertificate(FinalityCertificate proof) ->
-                    writes.put(Column.FINALITY, proof.txid().bytes(), proof.toBytes());
+            case Write.KeepCertificate(FinalityCertificate proof) when hasJournal ->
+                    journal.keep(proof);
+            case Write.KeepCertificate(FinalityCertificate proof) -> journal.putWhole(proof);
             case Write.KeepRecovery(RecoveryState state) -> put(state);
             case Write.KeepEvidence(Evidence evidence) -> put(evidence);
             case Write.CountMissedSlots(long count) ->
@@ -113,7 +133,8 @@ final class BatchWrites {
         Block block = commit.block().block();
         writes.put(Column.BLOCKS, StoreCodec.key(block.height()), Bincode.encode(block));
         put(commit.block().certificate());
-        new CommitWrites(database, writes).put(block, commit.changes(), commit.membership());
+        new CommitWrites(index, writes)
+                .put(block, commit.changes(), commit.membership(), journal.decide(block));
     }
 
     private void putHead(ChainState head) {
@@ -122,15 +143,15 @@ final class BatchWrites {
     }
 
     private void putOld(List<CertifiedBlock> blocks) {
-        OldBlockWrites index = new OldBlockWrites(database, writes, store.money());
+        OldBlockWrites old = new OldBlockWrites(index, writes, store.money());
         for (CertifiedBlock block : blocks) {
             putOld(block);
-            index.put(block.block());
+            old.put(block.block());
             if (block.height() == 1) {
-                store.block(0).ifPresent(first -> index.putOutputs(first.block()));
+                store.block(0).ifPresent(first -> old.putOutputs(first.block()));
             }
         }
-        index.finish();
+        old.finish();
     }
 
     /** What it does to the outputs has been done. The certificate that is there may have more signatures. */
@@ -144,15 +165,6 @@ final class BatchWrites {
         if (block.height() < store.begins()) {
             writes.put(Column.META, ChainStore.BEGINS, key);
         }
-    }
-
-    private void put(Write.Lock lock) {
-        Hash txid = lock.transaction().txid();
-        Bytes value = LedgerCodec.lock(new OutputLock(txid, lock.lockedAt()));
-        for (OutPoint outpoint : lock.transaction().spends()) {
-            writes.put(Column.LOCKS, Bincode.encode(outpoint), value);
-        }
-        writes.put(Column.PENDING, txid.bytes(), Bincode.encode(lock.transaction()));
     }
 
     /** One proof of each kind convicts a masternode: more would only let it fill the disk. */
@@ -175,7 +187,8 @@ final class BatchWrites {
             writes.put(Column.BLOCKS, StoreCodec.key(kept.height()), Bincode.encode(kept.block()));
             put(kept.certificate());
             BlockHashes.put(writes, kept);
-            new CommitWrites(database, writes).put(kept.block(), List.of(), Optional.empty());
+            new CommitWrites(index, writes)
+                    .put(kept.block(), List.of(), Optional.empty(), Map.of());
         }
         Bytes height = StoreCodec.key(block.height());
         ChainState head =

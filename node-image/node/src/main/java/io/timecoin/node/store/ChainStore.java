@@ -2,11 +2,8 @@ package io.timecoin.node.store;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
-import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusRecord.Reading;
 import io.timecoin.node.core.Write;
@@ -26,8 +23,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Everything that a node keeps: blocks, certificates, UTXO set, locks and consensus record. One thread writes, any may
- * read.
+ * Everything that a node keeps: blocks, certificates, UTXO set, locks and consensus record. One thread writes, {@link Housekeeping}
+ * works beside it, and any may read.
  *
  * <p>Every method throws {@link StoreRefused} when the data cannot be used any more; the process is to stop then.
  */
@@ -50,6 +47,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private final RowReads rows;
     private final Formats formats;
     private final BlockHashes hashes;
+    private final Journal journal;
+    private final CertificatePages pages;
+    private final LedgerStore money;
+
+    /** Held by whoever adds, deletes or migrates blocks below the head. */
+    private final Object oldBlocks = new Object();
 
     /** Lets others use the directory. */
     private final Runnable release;
@@ -60,6 +63,9 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         this.rows = database.rows();
         this.formats = formats;
         this.hashes = new BlockHashes(database);
+        this.journal = Journal.read(directory, rows);
+        this.pages = new CertificatePages(directory, rows);
+        this.money = new LedgerStore(directory, rows, journal, pages);
         this.release = release;
     }
 
@@ -77,18 +83,27 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         DirectoryLock lock = DirectoryLock.take(directory);
         try {
             Database database = StoreFiles.openOrCreate(directory, identity, formats);
-            ChainStore store = new ChainStore(directory, database, formats, lock::close);
-            store.checkHead();
-            store.consensusRecord();
-            if (!store.isIndexed()) {
-                store.rebuild(identity.genesis());
+            try {
+                return new ChainStore(directory, database, formats, lock::close)
+                        .prepare(identity.genesis());
+            } catch (StoreRefused e) {
+                database.close();
+                throw e;
             }
-            store.hashes.complete(store.begins(), store.height());
-            return store;
         } catch (StoreRefused e) {
             lock.close();
             throw e;
         }
+    }
+
+    private ChainStore prepare(Genesis genesis) {
+        new ChainCheck(directory, this).head();
+        consensusRecord();
+        if (!isIndexed()) {
+            rebuild(genesis);
+        }
+        hashes.complete(begins(), height());
+        return this;
     }
 
     /** What is in a database that the caller opened and closes. */
@@ -120,7 +135,34 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Writes all of the batch or nothing; it is on the disk when this returns. */
     public void write(List<Write> batch) {
-        database.write(writes -> new BatchWrites(database, writes, this).put(batch));
+        if (BatchWrites.last(batch, Write.KeepOld.class).isEmpty()) {
+            put(batch);
+            return;
+        }
+        synchronized (oldBlocks) {
+            put(batch);
+        }
+    }
+
+    private void put(List<Write> batch) {
+        database.write(
+                writes -> new BatchWrites(directory, database, writes, this, format()).put(batch));
+        BatchWrites.last(batch, Write.Commit.class)
+                .map(commit -> commit.block().block().header().version())
+                .ifPresent(rules -> moveOn(new Formats.Occasion.BlockStored(rules)));
+    }
+
+    void moveOn(Formats.Occasion occasion) {
+        formats.moveOn(directory, database, occasion);
+    }
+
+    JournalWrites journalWrites(RowWrites writes) {
+        long awaited = number(INDEXED, "the indexed height").orElseGet(this::height) + 1;
+        return new JournalWrites(journal, pages, rows, writes, awaited);
+    }
+
+    int format() {
+        return Formats.of(directory, database);
     }
 
     @Override
@@ -128,7 +170,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         if (height < 0) {
             return Optional.empty();
         }
-        return read(Column.BLOCKS, StoreCodec.key(height), "block " + height, Bincode::decodeBlock)
+        return money.block(height)
                 .map(block -> new CertifiedBlock(block, existingCertificate(height)));
     }
 
@@ -137,7 +179,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return hashes.height(block);
     }
 
-    private CommitCertificate existingCertificate(long height) {
+    CommitCertificate existingCertificate(long height) {
         return certificate(height)
                 .orElseThrow(() ->
                         StoreRefused.corrupt(directory, "certificate " + height + " is missing"));
@@ -192,7 +234,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** What is kept about transactions and outputs. */
     public LedgerStore money() {
-        return new LedgerStore(directory, rows);
+        return money;
     }
 
     /** The version of the node up to which a rollout is complete; older ones may not come back. */
@@ -205,29 +247,45 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      * fails).
      */
     public void finalizeVersion(String version) {
-        formats.moveOn(directory, database);
+        moveOn(new Formats.Occasion.RolloutComplete());
         StoreFiles.finalizeVersion(database, version);
     }
 
     /**
-     * Forgets blocks, and keeps their certificates. The first block stays.
+     * Takes one step of {@link Pruning}, and returns false if there was nothing to do. The first block stays.
      *
      * @param height the lowest one that stays above the first block; the head stays in any case
      */
-    public void pruneBelow(long height) {
-        long below = Math.min(height, height());
-        if (below > lowest()) {
-            database.write(writes -> {
-                writes.deleteRange(Column.BLOCKS, StoreCodec.key(1), StoreCodec.key(below));
-                writes.put(Column.META, PRUNED_BELOW, StoreCodec.key(below));
-            });
+    boolean pruneStep(long height) {
+        synchronized (oldBlocks) {
+            long below = Math.min(height, height());
+            boolean isDue = below > lowest();
+            if (isDue) {
+                new Pruning(directory, database, this).step(below);
+            }
+            return isDue;
         }
+    }
+
+    /** Takes one step of an {@link IndexMigration}, and returns false if none is under way. */
+    boolean migrateStep() {
+        synchronized (oldBlocks) {
+            boolean isDue = isMigrating();
+            if (isDue) {
+                new IndexMigration(directory, database, this).step();
+            }
+            return isDue;
+        }
+    }
+
+    boolean isMigrating() {
+        return IndexMigration.isUnderWay(rows);
     }
 
     /** The lowest height above the first block whose block is kept; 1 where none was forgotten. */
     @Override
     public long lowest() {
-        return number(PRUNED_BELOW, "the pruned height").orElse(1L);
+        return money.lowest();
     }
 
     /** Height of the block for which the outputs were made anew last, as it did not go onto them; 0 for none. */
@@ -268,7 +326,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                     "its outputs cannot be made anew: blocks below %d were forgotten"
                             .formatted(lowest()));
         }
-        new Rebuild(directory, database, this::checked, genesis).run(head.get());
+        new Rebuild(directory, database, this, genesis).run(head.get());
         hashes.complete(begins(), height());
     }
 
@@ -285,34 +343,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      */
     public long verify() {
         database.verifyChecksums();
-        Optional<ChainState> head = head();
-        long height = head.map(ChainState::height).orElse(-1L);
-        long lowest = lowest();
-        long begins = begins();
-        Optional<Block> above = Optional.empty();
-        for (long at = height; at >= 0; at--) {
-            if (at > 0 && at < lowest) {
-                if (at >= begins) {
-                    checkCertificate(at);
-                }
-                above = Optional.empty();
-                continue;
-            }
-            Block block = checked(at).block();
-            if (above.isPresent() && !above.get().header().previousHash().equals(block.hash())) {
-                throw StoreRefused.corrupt(
-                        directory, "block " + (at + 1) + " does not follow block " + at);
-            }
-            above = Optional.of(block);
-        }
-        head.ifPresent(state -> checkOutputs(state.utxo()));
-        return height + 1;
-    }
-
-    private void checkOutputs(UtxoAccumulator expected) {
-        if (!money().accumulator().equals(expected)) {
-            throw StoreRefused.corrupt(directory, "the outputs are not those of the head");
-        }
+        return new ChainCheck(directory, this).all();
     }
 
     /** Checks that the masternodes have certified what is here. */
@@ -320,19 +351,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         head().ifPresent(state -> proof.check(directory, this, checked(state.height())));
     }
 
-    private void checkCertificate(long height) {
-        if (existingCertificate(height).height() != height) {
-            throw StoreRefused.corrupt(
-                    directory, "the certificate at " + height + " is of another height");
-        }
-    }
-
     /** Of the head; 0 without one. */
     long height() {
         return head().map(ChainState::height).orElse(0L);
     }
 
-    private Optional<ChainState> head() {
+    Optional<ChainState> head() {
         return read(Column.META, HEAD, "the head", StoreCodec::toHead);
     }
 
@@ -351,28 +375,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                         });
     }
 
-    private void checkHead() {
-        Optional<ChainState> head = head();
-        if (head.isEmpty()) {
-            if (rows.get(Column.BLOCKS, StoreCodec.key(0)).isPresent()) {
-                throw StoreRefused.corrupt(directory, "there are blocks and no head");
-            }
-            return;
-        }
-        CertifiedBlock block = checked(head.get().height());
-        if (!block.block().hash().equals(head.get().hash())) {
-            throw StoreRefused.corrupt(directory, "the head and its block differ");
-        }
-        // Genesis is certified by its hash alone.
-        if (head.get().height() > 0
-                && !block.certificate().utxo().equals(head.get().utxo().digest())) {
-            throw StoreRefused.corrupt(
-                    directory, "the UTXO accumulator is not the one of the head's certificate");
-        }
-    }
-
     /** The block of a height that must be there, with a certificate that belongs to it. */
-    private CertifiedBlock checked(long height) {
+    CertifiedBlock checked(long height) {
         CertifiedBlock block =
                 block(height)
                         .orElseThrow(() ->

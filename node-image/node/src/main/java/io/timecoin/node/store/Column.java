@@ -16,26 +16,36 @@ enum Column {
     CONSENSUS("consensus"),
     /** Script with its length, then outpoint, to nothing: the unspent outputs of an owner. */
     OWNERS("owners"),
-    /** Txid to the height and index in its block. */
+    /** Format 1: txid to the height and index in its block. */
     TRANSACTIONS("transactions"),
-    /** Script with its length, height and index to the txid: what an owner paid or received. */
+    /** Format 1: script with its length, height and index to the txid: what an owner paid or received. */
     HISTORY("history"),
-    /** Outpoint to the transaction that spent it, height and time. */
+    /** Format 1: outpoint to the transaction that spent it, height and time. */
     SPENT("spent"),
     /** Height, big-endian, to the outputs that the block spent: with them its effects can be undone. */
     UNDO("undo"),
-    /** Outpoint to the only transaction that this node approves for it. Never discarded before it is spent. */
+    /** Outpoint to the only transaction that this node approves for it, unless the journal has a newer lock. Kept until it is spent. */
     LOCKS("locks"),
-    /** Txid to a transaction that this node has approved and that is in no block yet. */
+    /** Txid to a transaction that this node has approved, and that is neither in a block nor in the journal. */
     PENDING("pending"),
-    /** Txid to the certificate of its finality. */
+    /** Txid to a certificate of finality that is neither in the journal nor found through {@link #PLACES}. */
     FINALITY("finality"),
     /** Heights, big-endian, of the blocks that changed anything about the masternodes, to nothing. */
     CHANGES("membership-changes"),
     /** Key of a masternode and the kind of its fault to the newest proof of it. */
     EVIDENCE("evidence"),
     /** Hash of a block to its height, big-endian. */
-    HASHES("block-hashes");
+    HASHES("block-hashes"),
+    /** {@link RowNumbers Number} to the {@link JournalEntry entries} of one write. */
+    JOURNAL("journal"),
+    /** {@link RowNumbers Number} to a {@link CertificatePage}. */
+    APPROVALS("approvals"),
+    /** The start of a txid to the height and index in its block, and the page with its certificate. */
+    PLACES("places"),
+    /** The start of a txid and an output's index to the height and index of the transaction that spent it. */
+    SPENDERS("spenders"),
+    /** Hash of an owner, height and index to nothing: what the owner paid or received. */
+    OWNER_HISTORY("owner-history");
 
     private final String familyName;
 
@@ -49,10 +59,21 @@ enum Column {
 
     /** What follows from the blocks and can be made anew from them. */
     static List<Column> derived() {
-        return List.of(UTXOS, OWNERS, TRANSACTIONS, HISTORY, SPENT, UNDO, CHANGES, HASHES);
+        return List.of(
+                UTXOS,
+                OWNERS,
+                TRANSACTIONS,
+                HISTORY,
+                SPENT,
+                UNDO,
+                CHANGES,
+                HASHES,
+                PLACES,
+                SPENDERS,
+                OWNER_HISTORY);
     }
 
-    /** What the key has signed: no reset and no rebuild may lose it. */
+    /** What the key has signed, besides the journal: no reset and no rebuild may lose it. */
     static List<Column> promises() {
         return List.of(CONSENSUS, LOCKS, PENDING);
     }

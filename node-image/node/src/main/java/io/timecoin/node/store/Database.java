@@ -243,6 +243,17 @@ final class Database implements AutoCloseable {
         });
     }
 
+    /** Has RocksDB free the disk space of a column's deleted rows soon, also if nothing more is written to it. */
+    void reclaim(Column column) {
+        whileOpen(() -> {
+            try (FlushOptions wait = new FlushOptions()) {
+                rocks.flush(wait, handle(column));
+            }
+            rocks.suggestCompactRange(handle(column));
+            return column;
+        });
+    }
+
     /** Performs all writes or none; they are on the disk when this returns. */
     void write(Consumer<RowWrites> collect) {
         whileOpen(() -> {

@@ -8,8 +8,9 @@ import java.util.List;
  * The formats of stored data that this version of the node can use, and how each becomes the next.
  *
  * <p>A new version goes on with the format that it finds, so that the version before can come back. It moves the data
- * on only when the operator has said that the rollout is complete (rollouts.md, When it fails), one atomic batch for
- * each step: a crash leaves one format or the other. A new column needs no new format: opening adds what is missing and
+ * on only when that is over (data.md, Storage format upgrades), one atomic batch for
+ * each step: a crash leaves one format or the other. What takes longer is left to {@link Housekeeping}.
+ * A new column needs no new format: opening adds what is missing and
  * keeps what is unknown.
  */
 final class Formats {
@@ -18,8 +19,16 @@ final class Formats {
     /** Set in the stored number during and after a recovery. Release 1.0.0, which would vote again, then refuses the store. */
     private static final int RECOVERY_FLAG = 1 << 16;
 
-    /** The formats of this version: the first one is the only one so far. */
-    static final Formats KNOWN = new Formats(1, List.of());
+    /** The formats of this version. Format 2 has the {@link Journal}, pages of certificates and the {@link CompactIndex}. */
+    static final Formats KNOWN = new Formats(1, List.of(IndexMigration.BEGIN));
+
+    /** What may make a migration due. */
+    sealed interface Occasion {
+        record RolloutComplete() implements Occasion {}
+
+        /** A block of the rule set with this number was just stored. */
+        record BlockStored(int rules) implements Occasion {}
+    }
 
     /** Rewrites the data of one format as the next wants them. */
     interface Migration {
@@ -29,6 +38,11 @@ final class Formats {
          * @param from the data as they are
          */
         void migrate(Database from, RowWrites writes);
+
+        /** Whether the versions that cannot read the next format will not come back. */
+        default boolean isDue(Occasion occasion) {
+            return occasion instanceof Occasion.RolloutComplete;
+        }
     }
 
     private final int oldest;
@@ -47,6 +61,10 @@ final class Formats {
 
     int newest() {
         return oldest + migrations.size();
+    }
+
+    static boolean hasJournal(int format) {
+        return format >= 2;
     }
 
     static int of(Path directory, Database database) {
@@ -76,9 +94,11 @@ final class Formats {
         }
     }
 
-    /** Brings the data to the newest format, step by step. */
-    void moveOn(Path directory, Database database) {
-        for (int at = of(directory, database); at < newest(); at++) {
+    /** Brings the data to the newest format that is due, step by step. */
+    void moveOn(Path directory, Database database, Occasion occasion) {
+        for (int at = of(directory, database);
+                at < newest() && migrations.get(at - oldest).isDue(occasion);
+                at++) {
             Migration step = migrations.get(at - oldest);
             Bytes next = StoreCodec.ofFormat(at + 1);
             database.write(writes -> {

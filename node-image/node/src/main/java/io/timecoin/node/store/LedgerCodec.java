@@ -19,7 +19,7 @@ import java.util.List;
  */
 final class LedgerCodec {
     private static final int OUT_POINT_BYTES = Hash.LENGTH + Integer.BYTES;
-    private static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
+    static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
     private static final int LEAST_UTXO_BYTES = Long.BYTES;
 
     private LedgerCodec() {}

@@ -8,14 +8,13 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.OutputLock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** What the committed chain says of transactions and outputs. */
 public interface LedgerIndex {
-    /** A transaction of an owner's history. */
-    record HistoryEntry(TransactionPlace place, Hash txid) {}
-
     /**
      * Answers a question from the chain as it is now, whatever blocks come meanwhile.
      *
@@ -42,18 +41,18 @@ public interface LedgerIndex {
     Optional<TransactionPlace> place(Hash txid);
 
     /**
-     * The transactions that paid to a script or spent from it, newest first.
+     * The transactions that paid to a script or spent from it, newest first. Pruned blocks are left out.
      *
      * @param before the last one of the page before
      */
-    List<HistoryEntry> history(Bytes script, Optional<TransactionPlace> before, int limit);
+    List<TransactionPlace> history(Bytes script, Optional<TransactionPlace> before, int limit);
 
     /**
      * As {@link #history}, oldest first.
      *
      * @param after the last one of the page before
      */
-    List<HistoryEntry> historyAfter(Bytes script, Optional<TransactionPlace> after, int limit);
+    List<TransactionPlace> historyAfter(Bytes script, Optional<TransactionPlace> after, int limit);
 
     /** The transaction for which this node has locked an output. */
     Optional<OutputLock> lock(OutPoint outpoint);
@@ -64,6 +63,11 @@ public interface LedgerIndex {
     /** The outputs that a block spent, in order. */
     List<Utxo> spentBy(long height);
 
-    /** The certificate of a transaction, also of those in blocks. */
+    /** As {@link #spentBy}, by outpoint. */
+    default Map<OutPoint, Utxo> spentOutputs(long height) {
+        return spentBy(height).stream().collect(Collectors.toMap(Utxo::outpoint, utxo -> utxo));
+    }
+
+    /** The certificate of a transaction, also of those in blocks that are not pruned. */
     Optional<FinalityCertificate> certificate(Hash txid);
 }

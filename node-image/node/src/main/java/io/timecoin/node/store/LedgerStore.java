@@ -2,6 +2,7 @@ package io.timecoin.node.store;
 
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads what is kept about transactions and outputs. Any thread may use it; what it tells is as of the last write.
+ * Where two places may hold an answer, it reads the one that rows move from first.
  *
  * <p>Every method throws {@link StoreRefused} when the data cannot be used any more.
  */
@@ -38,23 +40,36 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     /** Kept beside the consensus record, for the same reasons. */
     static final Bytes RECOVERY = Bytes.utf8("recovery");
 
-    /** Above every place. */
-    private static final TransactionPlace LAST = new TransactionPlace(Long.MAX_VALUE, -1);
-
     /** Outputs read at once, a few hundred bytes each. */
     private static final int OUTPUTS_AT_ONCE = 4_000;
+
+    /** Transactions read at once, up to a megabyte each. */
+    private static final int PENDING_AT_ONCE = 32;
 
     private final Path directory;
     private final RowReads rows;
 
-    LedgerStore(Path directory, RowReads rows) {
+    private final Journal journal;
+    private final CertificatePages certificatePages;
+    private final Format1Index oldIndex;
+    private final CompactIndex index;
+
+    LedgerStore(Path directory, RowReads rows, Journal journal, CertificatePages certificatePages) {
         this.directory = directory;
         this.rows = rows;
+        this.journal = journal;
+        this.certificatePages = certificatePages;
+        this.oldIndex = new Format1Index(directory, rows);
+        this.index = new CompactIndex(directory, rows);
     }
 
     @Override
     public <T> T asOfNow(Function<LedgerIndex, T> question) {
-        return rows.asOfNow(now -> question.apply(new LedgerStore(directory, now)));
+        return rows.asOfNow(now -> question.apply(reading(now)));
+    }
+
+    private LedgerStore reading(RowReads other) {
+        return new LedgerStore(directory, other, journal, certificatePages);
     }
 
     @Override
@@ -94,7 +109,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public OutputSet outputSet() {
-        return rows.asOfNow(now -> new LedgerStore(directory, now).countOutputs());
+        return rows.asOfNow(now -> reading(now).countOutputs());
     }
 
     private OutputSet countOutputs() {
@@ -134,40 +149,72 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                         .toList());
     }
 
+    /** Whether any output of a transaction is unspent. */
+    boolean hasUnspent(Hash txid) {
+        Bytes end = LedgerCodec.after(Bincode.encode(new OutPoint(txid, -1)));
+        return !rows.keys(Column.UTXOS, txid.bytes(), end, 1).isEmpty();
+    }
+
     @Override
     public Optional<TransactionPlace> place(Hash txid) {
-        return read(
-                Column.TRANSACTIONS, txid.bytes(), () -> "place of " + txid, LedgerCodec::toPlace);
+        return oldIndex.place(txid).or(() -> index.place(txid));
     }
 
     @Override
-    public List<HistoryEntry> history(Bytes script, Optional<TransactionPlace> before, int limit) {
-        Bytes prefix = LedgerCodec.ownerPrefix(script);
-        Bytes from = prefix.concat(LedgerCodec.place(before.orElse(LAST)));
-        return rows.scanBack(Column.HISTORY, prefix, from, limit).stream()
-                .map(row -> new HistoryEntry(LedgerCodec.placeOf(row.key()), new Hash(row.value())))
-                .toList();
+    public List<TransactionPlace> history(
+            Bytes script, Optional<TransactionPlace> before, int limit) {
+        return historyOf(script).before(before, limit);
     }
 
     @Override
-    public List<HistoryEntry> historyAfter(
+    public List<TransactionPlace> historyAfter(
             Bytes script, Optional<TransactionPlace> after, int limit) {
-        Bytes prefix = LedgerCodec.ownerPrefix(script);
-        Bytes from =
-                after.map(last -> LedgerCodec.after(prefix.concat(LedgerCodec.place(last))))
-                        .orElse(prefix);
-        return rows.scan(Column.HISTORY, prefix, from, limit).stream()
-                .map(row -> new HistoryEntry(LedgerCodec.placeOf(row.key()), new Hash(row.value())))
-                .toList();
+        return historyOf(script).after(after, limit);
+    }
+
+    private OwnerHistory historyOf(Bytes script) {
+        return new OwnerHistory(rows, List.of(oldIndex, index), script, lowest());
+    }
+
+    /** The lowest height above the first block whose block is kept. */
+    long lowest() {
+        return read(
+                        Column.META,
+                        ChainStore.PRUNED_BELOW,
+                        () -> "the pruned height",
+                        StoreCodec::toHeight)
+                .orElse(1L);
+    }
+
+    Optional<TransactionPlace> spender(OutPoint outpoint) {
+        return oldIndex.spender(outpoint).or(() -> index.spender(outpoint));
     }
 
     @Override
     public Optional<UtxoState> spent(OutPoint outpoint) {
+        return confirmed(outpoint).map(UtxoState.class::cast);
+    }
+
+    Optional<UtxoState.Confirmed> confirmed(OutPoint outpoint) {
+        return oldIndex.spent(outpoint)
+                .or(() -> index.spender(outpoint).flatMap(this::confirmedAt));
+    }
+
+    private Optional<UtxoState.Confirmed> confirmedAt(TransactionPlace place) {
+        return block(place.height())
+                .map(block ->
+                        new UtxoState.Confirmed(
+                                block.transactions().get(place.index()).txid(),
+                                block.height(),
+                                block.header().timestamp()));
+    }
+
+    Optional<Block> block(long height) {
         return read(
-                Column.SPENT,
-                Bincode.encode(outpoint),
-                () -> "spending of " + outpoint,
-                LedgerCodec::toSpent);
+                Column.BLOCKS,
+                StoreCodec.key(height),
+                () -> "block " + height,
+                Bincode::decodeBlock);
     }
 
     @Override
@@ -182,15 +229,25 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public Optional<OutputLock> lock(OutPoint outpoint) {
-        return read(
-                Column.LOCKS,
-                Bincode.encode(outpoint),
-                () -> "lock of " + outpoint,
-                LedgerCodec::toLock);
+        return journal.lock(outpoint)
+                .or(() ->
+                        read(
+                                Column.LOCKS,
+                                Bincode.encode(outpoint),
+                                () -> "lock of " + outpoint,
+                                LedgerCodec::toLock));
     }
 
     @Override
     public Optional<FinalityCertificate> certificate(Hash txid) {
+        return journal.unsealed(txid)
+                .or(() -> journal.page(txid).flatMap(page -> certificatePages.find(page, txid)))
+                .or(() -> wholeCertificate(txid))
+                .or(() -> index.page(txid).flatMap(page -> certificatePages.find(page, txid)));
+    }
+
+    /** A certificate that has a row of its own. */
+    Optional<FinalityCertificate> wholeCertificate(Hash txid) {
         return read(
                 Column.FINALITY,
                 txid.bytes(),
@@ -200,23 +257,33 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public List<Transaction> pending(int limit) {
-        return rows.scan(Column.PENDING, Bytes.EMPTY, Bytes.EMPTY, limit).stream()
+        return Stream.concat(journal.transactions().stream(), evicted())
+                .distinct()
+                .limit(limit)
+                .toList();
+    }
+
+    /** The pending transactions that have rows of their own. */
+    Stream<Transaction> evicted() {
+        return rows.pages(Column.PENDING, PENDING_AT_ONCE)
+                .flatMap(List::stream)
                 .map(row ->
                         StoreCodec.decode(
                                 directory,
                                 () -> "pending transaction " + row.key(),
                                 row.value(),
-                                Bincode::decodeTransaction))
-                .toList();
+                                Bincode::decodeTransaction));
     }
 
     @Override
     public Optional<Transaction> transaction(Hash txid) {
-        return read(
-                Column.PENDING,
-                txid.bytes(),
-                () -> "pending transaction " + txid,
-                Bincode::decodeTransaction);
+        return journal.transaction(txid)
+                .or(() ->
+                        read(
+                                Column.PENDING,
+                                txid.bytes(),
+                                () -> "pending transaction " + txid,
+                                Bincode::decodeTransaction));
     }
 
     @Override
@@ -226,7 +293,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public boolean isSpent(OutPoint outpoint) {
-        return spent(outpoint).isPresent();
+        return spender(outpoint).isPresent();
     }
 
     @Override

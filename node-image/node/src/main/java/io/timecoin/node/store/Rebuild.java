@@ -13,8 +13,8 @@ import io.timecoin.node.masternode.Membership;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongFunction;
 
 /**
  * Makes everything anew that follows from the blocks, masternodes too, and compares the state after each with what its
@@ -24,9 +24,12 @@ final class Rebuild {
     /** Blocks written at once. */
     private static final int BATCH = 200;
 
+    /** Pages of certificates read at once, of up to a megabyte each. */
+    private static final int PAGES = 16;
+
     private final Path directory;
     private final Database database;
-    private final LongFunction<CertifiedBlock> blocks;
+    private final ChainStore store;
     private final UtxoOverlay unspent;
     private final Genesis genesis;
     private UtxoAccumulator accumulator = UtxoAccumulator.EMPTY;
@@ -35,18 +38,13 @@ final class Rebuild {
     /** @param membership the masternodes after the block, where it changes anything about them */
     private record Step(Block block, List<UtxoChange> changes, Optional<Membership> membership) {}
 
-    /** @param blocks reads a block that must be there */
-    Rebuild(
-            Path directory,
-            Database database,
-            LongFunction<CertifiedBlock> blocks,
-            Genesis genesis) {
+    Rebuild(Path directory, Database database, ChainStore store, Genesis genesis) {
         this.directory = directory;
         this.database = database;
-        this.blocks = blocks;
+        this.store = store;
         this.genesis = genesis;
         this.membership = Membership.genesis(genesis.memberSet());
-        this.unspent = new UtxoOverlay(new LedgerStore(directory, database.rows()));
+        this.unspent = new UtxoOverlay(store.money());
     }
 
     /** Goes through all blocks up to the head. What is there counts for nothing until that is done. */
@@ -59,17 +57,38 @@ final class Rebuild {
         database.write(writes -> writes.delete(Column.META, ChainStore.MEMBERSHIP));
         List<Step> steps = new ArrayList<>();
         for (long height = 0; height <= head.height(); height++) {
-            steps.add(apply(blocks.apply(height)));
+            steps.add(apply(store.checked(height)));
             if (steps.size() == BATCH || height == head.height()) {
                 write(steps);
                 steps.clear();
             }
         }
+        database.rows().pages(Column.APPROVALS, PAGES).forEach(this::linkCertificates);
         ChainState rebuilt =
                 new ChainState(head.height(), head.hash(), head.timestamp(), accumulator);
         database.write(writes -> {
             writes.put(Column.META, ChainStore.HEAD, StoreCodec.ofHead(rebuilt));
             writes.put(Column.META, ChainStore.INDEXED, StoreCodec.key(head.height()));
+        });
+    }
+
+    /** Certificates do not follow from blocks and have stayed; the new index has to lead to them again. */
+    private void linkCertificates(List<Database.Row> pages) {
+        CompactIndex index = new CompactIndex(directory, database.rows());
+        database.write(writes -> {
+            for (Database.Row page : pages) {
+                Optional<Long> number = Optional.of(StoreCodec.toHeight(page.key()));
+                List<Hash> txids =
+                        StoreCodec.decode(
+                                directory,
+                                () -> "page " + page.key() + " of certificates",
+                                page.value(),
+                                CertificatePage::txids);
+                for (Hash txid : txids) {
+                    index.place(txid)
+                            .ifPresent(place -> index.putPlace(writes, txid, place, number));
+                }
+            }
         });
     }
 
@@ -101,9 +120,12 @@ final class Rebuild {
 
     private void write(List<Step> steps) {
         database.write(writes -> {
-            CommitWrites commits = new CommitWrites(database, writes);
+            CommitWrites commits =
+                    new CommitWrites(
+                            TransactionIndex.of(store.format(), directory, database.rows()),
+                            writes);
             for (Step step : steps) {
-                commits.put(step.block(), step.changes(), step.membership());
+                commits.put(step.block(), step.changes(), step.membership(), Map.of());
             }
         });
         unspent.clear();

@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 
 /**
  * Reads rows of a {@link Database}: as they are at each call, or as all of them were at one moment. A column that is not
@@ -82,6 +84,36 @@ final class RowReads {
                     rows.seek(from.toArray());
                     return collect(rows, prefix, limit, RocksIterator::next);
                 });
+    }
+
+    /** All rows of a column in ascending order, read as the stream is consumed. */
+    Stream<List<Row>> pages(Column column, int size) {
+        return Stream.iterate(
+                scan(column, Bytes.EMPTY, Bytes.EMPTY, size),
+                page -> !page.isEmpty(),
+                page -> scan(column, Bytes.EMPTY, LedgerCodec.after(page.getLast().key()), size));
+    }
+
+    /** The keys from the first one to before the second. It passes over no deleted rows beyond them. */
+    List<Bytes> keys(Column column, Bytes from, Bytes to, int limit) {
+        return in(
+                        column,
+                        family -> {
+                            try (Slice end = new Slice(to.toArray());
+                                    ReadOptions bounded =
+                                            new ReadOptions(options).setIterateUpperBound(end);
+                                    RocksIterator rows = rocks.newIterator(family, bounded)) {
+                                List<Bytes> keys = new ArrayList<>();
+                                for (rows.seek(from.toArray());
+                                        rows.isValid() && keys.size() < limit;
+                                        rows.next()) {
+                                    keys.add(Bytes.of(rows.key()));
+                                }
+                                rows.status();
+                                return keys;
+                            }
+                        })
+                .orElse(List.of());
     }
 
     /** Rows in descending order, all below the key {@code from}. */

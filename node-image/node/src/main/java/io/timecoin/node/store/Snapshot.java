@@ -145,13 +145,16 @@ public final class Snapshot {
             Outputs outputs =
                     new Outputs(
                             file,
-                            page ->
-                                    database.write(writes ->
-                                            new CommitWrites(database, writes).create(page)));
+                            page -> database.write(writes -> CommitWrites.create(writes, page)));
             UtxoAccumulator sum = outputs.read(in, proven.block().certificate().utxo(), progress);
             database.write(writes -> {
                 StoreFiles.identify(writes, identity, Formats.KNOWN.oldest());
-                new BatchWrites(database, writes, ChainStore.in(directory, database))
+                new BatchWrites(
+                                directory,
+                                database,
+                                writes,
+                                ChainStore.in(directory, database),
+                                Formats.KNOWN.oldest())
                         .begin(genesisBlock(genesis), proven, sum);
                 StoreFiles.keep(writes, promises);
             });

@@ -107,7 +107,7 @@ final class StoreFiles {
             throw StoreRefused.noStore(directory);
         }
         try (Database database = Database.open(place)) {
-            return promises(database);
+            return promises(directory, database);
         } catch (StoreRefused e) {
             if (forget && e.reason() == StoreRefused.Reason.CORRUPT) {
                 return List.of();
@@ -118,13 +118,16 @@ final class StoreFiles {
         }
     }
 
-    private static List<Promise> promises(Database database) {
+    private static List<Promise> promises(Path directory, Database database) {
         List<Promise> promises = new ArrayList<>();
         for (Column column : Column.promises()) {
             database.rows()
                     .scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE)
                     .forEach(row -> promises.add(new Promise(column, row)));
         }
+        // Last, because they are the newer ones.
+        promises.addAll(
+                Journal.read(directory, database.rows()).evictBelow(Long.MAX_VALUE).promises());
         return promises;
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.Housework;
+import io.timecoin.node.store.LedgerAnswers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +86,27 @@ class ReleasedNetworkTest {
 
         for (TestNode node : nodes) {
             node.awaitHeight(head + 2);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void storesABackupAndASnapshotMigrateWithEveryAnswer(Release release) throws Exception {
+        unpack(release);
+        command(nodes.get(0), "restore", "backup");
+        command(nodes.get(1), "snapshot", "import", "outputs.snapshot");
+
+        for (TestNode node : nodes) {
+            NodeSetup setup = node.setup(Map.of());
+            try (ChainStore store = ChainStore.open(setup.config().dataDir(), setup.identity())) {
+                long head = store.verify() - 1;
+                List<Object> before = LedgerAnswers.of(store, head);
+
+                Housework.migrate(store);
+
+                assertThat(LedgerAnswers.of(store, head)).as(node.name()).isEqualTo(before);
+                assertThat(store.verify()).isEqualTo(head + 1);
+            }
         }
     }
 

@@ -61,7 +61,7 @@ final class FakeMoney implements LedgerIndex, FinalityChain {
 
     private final CountDownLatch reading = new CountDownLatch(1);
     private volatile List<Utxo> rewards = List.of();
-    private volatile List<HistoryEntry> history = List.of(new HistoryEntry(FIRST, COIN.txid()));
+    private volatile List<TransactionPlace> history = List.of(FIRST);
     private volatile Optional<OutputLock> lock = Optional.empty();
     private volatile CountDownLatch finish = new CountDownLatch(0);
     private final Finality finality =
@@ -180,33 +180,30 @@ final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     @Override
-    public List<HistoryEntry> history(Bytes script, Optional<TransactionPlace> before, int limit) {
+    public List<TransactionPlace> history(
+            Bytes script, Optional<TransactionPlace> before, int limit) {
         return history.reversed().stream()
                 .filter(_ -> script.equals(OWNED.scriptPubkey()))
                 .filter(entry ->
-                        entry.place().height()
+                        entry.height()
                                 < before.map(TransactionPlace::height).orElse(Long.MAX_VALUE))
                 .limit(limit)
                 .toList();
     }
 
     @Override
-    public List<HistoryEntry> historyAfter(
+    public List<TransactionPlace> historyAfter(
             Bytes script, Optional<TransactionPlace> after, int limit) {
         return history.stream()
                 .filter(_ -> script.equals(OWNED.scriptPubkey()))
-                .filter(entry ->
-                        entry.place().height() > after.map(TransactionPlace::height).orElse(-1L))
+                .filter(entry -> entry.height() > after.map(TransactionPlace::height).orElse(-1L))
                 .limit(limit)
                 .toList();
     }
 
-    /** From now on the owner's history has a second transaction, in a block that the node lacks. */
-    void addPrunedHistory() {
-        history =
-                List.of(
-                        history.getFirst(),
-                        new HistoryEntry(new TransactionPlace(3, 0), Hash.ZERO));
+    /** From now on the owner's history has a second transaction. */
+    void addHistory() {
+        history = List.of(history.getFirst(), new TransactionPlace(2, 0));
     }
 
     /** From now on the coin is locked for a transaction that has left the mempool. */

@@ -149,7 +149,7 @@ class ParameterEffectTest {
     /** The answer of a fresh node, and the notice that follows the next final transaction. */
     private String effect(Pair pair, String value) throws Exception {
         node.money().reward(2);
-        node.money().addPrunedHistory();
+        node.money().addHistory();
         call("subscribe", "['masternodes']");
         call("declarerecovery", "[[]]");
         call(

@@ -40,7 +40,7 @@ class BlockHashesTest {
     void blocksAreFoundAsTheyComeAndAfterTheyArePruned() {
         try (ChainStore store = open()) {
             assertAllAreFound(store);
-            store.pruneBelow(8);
+            Housework.prune(store, 8);
             assertAllAreFound(store);
             assertThat(store.certificate(7)).contains(chain.commits().get(7).block().certificate());
         }

@@ -85,7 +85,7 @@ class FormatsTest {
         }
 
         assertThatThrownBy(() -> ChainStore.open(directory, chain.identity()))
-                .hasMessageContaining("format 3 and this version reads up to 1")
+                .hasMessageContaining("format 3 and this version reads up to 2")
                 .hasMessageContaining("Run version 1.1.0 or a later one")
                 .asInstanceOf(type(StoreRefused.class))
                 .returns(StoreRefused.Reason.NEWER_FORMAT, StoreRefused::reason);

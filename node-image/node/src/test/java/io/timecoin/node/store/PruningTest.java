@@ -7,11 +7,14 @@ import io.timecoin.node.core.Write;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.sync.Checkpoint;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class PruningTest {
@@ -35,7 +38,7 @@ class PruningTest {
     @Test
     void oldBlocksGoAndTheFirstOneAndAllCertificatesStay() {
         try (ChainStore store = open()) {
-            store.pruneBelow(6);
+            Housework.prune(store, 6);
         }
 
         try (ChainStore store = open()) {
@@ -52,7 +55,7 @@ class PruningTest {
     @Test
     void theHeadStaysWhateverIsAskedFor() {
         try (ChainStore store = open()) {
-            store.pruneBelow(Long.MAX_VALUE);
+            Housework.prune(store, Long.MAX_VALUE);
 
             assertThat(store.block(9)).contains(chain.commits().get(9).block());
             assertThat(store.block(8)).isEmpty();
@@ -68,8 +71,8 @@ class PruningTest {
     @Test
     void whatWasPrunedDoesNotComeBackWithALowerLimit() {
         try (ChainStore store = open()) {
-            store.pruneBelow(6);
-            store.pruneBelow(3);
+            Housework.prune(store, 6);
+            Housework.prune(store, 3);
 
             assertThat(store.lowest()).isEqualTo(6);
         }
@@ -78,7 +81,7 @@ class PruningTest {
     @Test
     void whatWasFetchedAgainIsThereWithTheCertificatesThatStayed() {
         try (ChainStore store = open()) {
-            store.pruneBelow(6);
+            Housework.prune(store, 6);
             List<Write> batch = new ArrayList<>();
             for (int height = 5; height >= 3; height--) {
                 batch.add(new Write.KeepOld(chain.commits().get(height).block()));
@@ -117,24 +120,41 @@ class PruningTest {
     }
 
     @Test
-    void aNodeThatKeepsTheNewestThousandForgetsAThousandAtOnce() {
+    @Timeout(120)
+    void aNodeThatKeepsTheNewestThousandForgetsTheOthersInTheBackground()
+            throws InterruptedException {
         try (ChainStore store = open()) {
-            PrunedStore pruned = new PrunedStore(store, 1_000);
-            for (int height = 10; height <= 2_100; height++) {
-                pruned.accept(List.of(chain.next()));
+            store.write(
+                    IntStream.rangeClosed(10, 2_100).<Write>mapToObj(_ -> chain.next()).toList());
+
+            try (Housekeeping _ = Housekeeping.start(store, Optional.of(1_000L))) {
+                while (store.lowest() < 1_101) {
+                    Thread.sleep(Duration.ofMillis(20));
+                }
             }
 
-            assertThat(store.lowest()).isEqualTo(1_001);
-            assertThat(store.block(1_000)).isEmpty();
-            assertThat(store.block(1_001)).isPresent();
+            assertThat(store.block(1_100)).isEmpty();
+            assertThat(store.block(1_101)).isPresent();
             assertThat(store.verify()).isEqualTo(2_101);
+        }
+    }
+
+    @Test
+    void aBlockThatPruningHasOvertakenLeavesNoGap() {
+        try (ChainStore store = open()) {
+            Housework.prune(store, 6);
+
+            store.write(List.of(new Write.KeepOld(chain.commits().get(3).block())));
+
+            assertThat(store.lowest()).isEqualTo(6);
+            assertThat(store.verify()).isEqualTo(10);
         }
     }
 
     @Test
     void fewerBlocksThanAnAbsenceNeedsCannotBeKept() {
         try (ChainStore store = open()) {
-            assertThatThrownBy(() -> new PrunedStore(store, 999))
+            assertThatThrownBy(() -> Housekeeping.start(store, Optional.of(999L)))
                     .hasMessageContaining("1000 blocks");
         }
     }

@@ -277,7 +277,7 @@ class SnapshotTest {
     @Test
     void aPrunedStoreProvesNoTrustedBlockBelow() {
         try (ChainStore store = written()) {
-            store.pruneBelow(2);
+            Housework.prune(store, 2);
         }
         Snapshot.export(data(), file(), chain.genesis(), NEWEST, _ -> {});
         Hash first = chain.commits().get(1).block().block().hash();

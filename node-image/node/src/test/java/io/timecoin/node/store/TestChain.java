@@ -223,6 +223,26 @@ final class TestChain {
         return commit;
     }
 
+    /** The next block, with which these rules begin. */
+    Write.Commit nextUnder(RuleSet rules) {
+        Block block =
+                BlockBuilder.next(genesis, head(), membership, new BlockTerms(rules), List.of(), 0);
+        commits.add(commit(block, head().after(block, changes(block)), changes(block)));
+        return commits.getLast();
+    }
+
+    /** The next block, with transactions that spend these outputs. */
+    Write.Commit nextWith(List<Transaction> payments, List<Utxo> spent) {
+        Block block =
+                BlockBuilder.next(
+                        genesis, head(), membership, new BlockTerms(RuleSet.FIRST), payments, 0);
+        List<UtxoChange> changes = new ArrayList<>(changes(block));
+        spent.forEach(utxo -> changes.add(new UtxoChange.Spent(utxo)));
+        Write.Commit commit = commit(block, head().after(block, changes), changes);
+        commits.add(commit);
+        return commit;
+    }
+
     private Write.Commit commit(Block block, ChainState after, List<UtxoChange> changes) {
         List<CommitSignature> signatures =
                 membership.set().members().stream()

@@ -20,6 +20,11 @@ public final class BincodeReader {
         in = ByteBuffer.wrap(image.toArray()).order(ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** From 0 to 255. */
+    public int u8() {
+        return Byte.toUnsignedInt(need(1).get());
+    }
+
     public int u32() {
         return need(Integer.BYTES).getInt();
     }

@@ -26,6 +26,12 @@ public final class BincodeWriter {
         return out;
     }
 
+    /** The lowest eight bits. */
+    public BincodeWriter u8(int value) {
+        room(1).put((byte) value);
+        return this;
+    }
+
     public BincodeWriter u32(int value) {
         room(Integer.BYTES).putInt(value);
         return this;

@@ -1,5 +1,6 @@
 package io.timecoin.node.finality.pool;
 
+import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
 import java.util.LinkedHashSet;
@@ -12,6 +13,11 @@ public final class Orphans {
 
     /** In binary form: two transactions of the largest size. */
     private static final long MAX_BYTES = 2L * TransactionRules.MAX_BYTES;
+
+    /** Final ones get room for two full blocks. Not more: without the old blocks, a replayed certificate looks like one. */
+    private static final int MAX_FINAL_TRANSACTIONS = 30_000;
+
+    private static final long MAX_FINAL_BYTES = 2L * BlockRules.MAX_BLOCK_BYTES;
 
     private final Set<Hash> txids = new LinkedHashSet<>();
     private long bytes;
@@ -30,6 +36,11 @@ public final class Orphans {
 
     public boolean contains(PendingTransaction pending) {
         return txids.contains(pending.txid());
+    }
+
+    boolean hasRoomForFinal(PendingTransaction candidate) {
+        return txids.size() < MAX_FINAL_TRANSACTIONS
+                && bytes + candidate.bytes() <= MAX_FINAL_BYTES;
     }
 
     boolean hasRoom(PendingTransaction candidate) {

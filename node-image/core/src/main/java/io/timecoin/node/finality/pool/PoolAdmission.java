@@ -48,14 +48,16 @@ public final class PoolAdmission {
     /**
      * Looks whether a transaction of the right form may enter. Where all is there that it spends, it is valid afterwards.
      *
-     * @param isFinal whether a quorum has approved it. No limit keeps it out then: this node needs it to vote for its block
+     * @param isFinal whether a quorum has approved it. Only a limit of orphans keeps it out then: this node needs it to vote for its block
      * @return why it is not taken
      */
     public Optional<SubmissionOutcome> check(
             PendingTransaction candidate, PaymentSource origin, boolean isFinal) {
         boolean isNew = origin != PaymentSource.STORE;
         boolean mayBeOrphan =
-                isFinal || (origin != PaymentSource.CLIENT && orphans.hasRoom(candidate));
+                isFinal
+                        ? orphans.hasRoomForFinal(candidate)
+                        : origin != PaymentSource.CLIENT && orphans.hasRoom(candidate);
         return refusalByRivals(candidate)
                 .or(() -> isFinal ? Optional.empty() : refusalByRoom(candidate))
                 .or(() -> isNew && !isFinal ? refusalByAncestors(candidate) : Optional.empty())

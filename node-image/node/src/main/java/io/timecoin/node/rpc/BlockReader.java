@@ -1,0 +1,41 @@
+package io.timecoin.node.rpc;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.store.TransactionPlace;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the transactions of a history for one call. Each block is read once, if its places follow each other. */
+final class BlockReader {
+    private final NodeQuery node;
+    private long height = -1;
+    private Optional<Block> block = Optional.empty();
+    private Map<OutPoint, Utxo> spent = Map.of();
+
+    /**
+     * A transaction in a block.
+     *
+     * @param spent the outputs that the block spends, as far as this node knows them
+     */
+    record Confirmed(Transaction transaction, Block block, Map<OutPoint, Utxo> spent) {}
+
+    BlockReader(NodeQuery node) {
+        this.node = node;
+    }
+
+    /** Nothing if the block has been pruned since its place was read. */
+    Optional<Confirmed> at(TransactionPlace place) throws InterruptedException {
+        if (place.height() != height) {
+            height = place.height();
+            // In this order, a block that pruning has not reached yet comes with its undo data.
+            spent = node.money().spentOutputs(height);
+            block = node.block(height).map(CertifiedBlock::block);
+        }
+        return block.map(
+                found -> new Confirmed(found.transactions().get(place.index()), found, spent));
+    }
+}

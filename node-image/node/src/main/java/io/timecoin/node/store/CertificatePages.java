@@ -1,0 +1,62 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.crypto.Hash;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The stored {@link CertificatePage}s. One thread adds pages, and any may read. */
+final class CertificatePages {
+    private final Path directory;
+    private final RowReads rows;
+    private long lastNumber;
+
+    /** Certificates are mostly asked for in the order in which they were made. */
+    private volatile Optional<Page> lastRead = Optional.empty();
+
+    private record Page(long number, List<FinalityCertificate> certificates) {}
+
+    CertificatePages(Path directory, RowReads rows) {
+        this.directory = directory;
+        this.rows = rows;
+        this.lastNumber = RowNumbers.last(rows, Column.APPROVALS);
+    }
+
+    /**
+     * Adds a page and returns its number.
+     *
+     * @param height of the block that is awaited
+     */
+    long add(RowWrites writes, long height, List<FinalityCertificate> certificates) {
+        lastNumber = RowNumbers.after(lastNumber, height);
+        put(writes, lastNumber, certificates);
+        return lastNumber;
+    }
+
+    static void put(RowWrites writes, long number, List<FinalityCertificate> certificates) {
+        writes.put(Column.APPROVALS, StoreCodec.key(number), CertificatePage.encode(certificates));
+    }
+
+    /** Nothing if the page was pruned. */
+    Optional<FinalityCertificate> find(long number, Hash txid) {
+        Optional<Page> page =
+                lastRead.filter(known -> known.number() == number).or(() -> read(number));
+        lastRead = page;
+        return page.stream()
+                .flatMap(found -> found.certificates().stream())
+                .filter(certificate -> certificate.txid().equals(txid))
+                .findFirst();
+    }
+
+    private Optional<Page> read(long number) {
+        return rows.get(Column.APPROVALS, StoreCodec.key(number))
+                .map(image ->
+                        StoreCodec.decode(
+                                directory,
+                                () -> "page " + number + " of certificates",
+                                image,
+                                CertificatePage::decode))
+                .map(certificates -> new Page(number, certificates));
+    }
+}

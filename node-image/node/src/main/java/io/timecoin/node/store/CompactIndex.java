@@ -1,0 +1,124 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.LittleEndian;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.OutputOwner;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The index of format 2. Keys hold a part of a hash, and values only a place: everything else is read from the block. */
+record CompactIndex(Path directory, RowReads rows) implements TransactionIndex {
+    /** Bytes of a txid in a key. An address has no more, so a collision here is no cheaper than one there. */
+    private static final int TXID_BYTES = 20;
+
+    /** Bytes of the hash of an owner in a key. Only the match of somebody else's hash would do harm. */
+    private static final int OWNER_BYTES = 16;
+
+    /** A row of {@link Column#PLACES}. */
+    private record Entry(TransactionPlace place, Optional<Long> page) {
+        static Entry of(Bytes image) {
+            if (image.length() <= LedgerCodec.PLACE_BYTES) {
+                return new Entry(LedgerCodec.toPlace(image), Optional.empty());
+            }
+            return new Entry(
+                    LedgerCodec.toPlace(image.slice(0, LedgerCodec.PLACE_BYTES)),
+                    Optional.of(
+                            StoreCodec.toHeight(
+                                    image.slice(LedgerCodec.PLACE_BYTES, image.length()))));
+        }
+    }
+
+    @Override
+    public Optional<TransactionPlace> place(Hash txid) {
+        return entry(txid).map(Entry::place);
+    }
+
+    /** The page with the certificate of a transaction in a block. */
+    Optional<Long> page(Hash txid) {
+        return entry(txid).flatMap(Entry::page);
+    }
+
+    private Optional<Entry> entry(Hash txid) {
+        return rows.get(Column.PLACES, key(txid))
+                .map(image ->
+                        StoreCodec.decode(directory, () -> "place of " + txid, image, Entry::of));
+    }
+
+    @Override
+    public Optional<TransactionPlace> spender(OutPoint outpoint) {
+        return rows.get(Column.SPENDERS, key(outpoint))
+                .map(image ->
+                        StoreCodec.decode(
+                                directory,
+                                () -> "spender of " + outpoint,
+                                image,
+                                LedgerCodec::toPlace));
+    }
+
+    @Override
+    public Column historyColumn() {
+        return Column.OWNER_HISTORY;
+    }
+
+    @Override
+    public Bytes historyPrefix(Bytes script) {
+        return Sha256.hash(OutputOwner.account(script)).bytes().slice(0, OWNER_BYTES);
+    }
+
+    @Override
+    public void put(RowWrites writes, Block block, int index, Optional<Long> page) {
+        Transaction transaction = block.transactions().get(index);
+        TransactionPlace place = new TransactionPlace(block.height(), index);
+        putPlace(writes, transaction.txid(), place, page);
+        for (OutPoint outpoint : transaction.spends()) {
+            writes.put(Column.SPENDERS, key(outpoint), LedgerCodec.place(place));
+        }
+    }
+
+    void putPlace(RowWrites writes, Hash txid, TransactionPlace place, Optional<Long> page) {
+        writes.put(
+                Column.PLACES,
+                key(txid),
+                LedgerCodec.place(place).concat(page.map(StoreCodec::key).orElse(Bytes.EMPTY)));
+    }
+
+    @Override
+    public void putHistory(
+            RowWrites writes, Bytes script, TransactionPlace place, Supplier<Hash> txid) {
+        writes.put(Column.OWNER_HISTORY, historyKey(script, place), Bytes.EMPTY);
+    }
+
+    /** Deletes what {@link #putWithHistory} added, except the place. */
+    void deleteEffects(RowWrites writes, Block block, int index, Map<OutPoint, Utxo> spent) {
+        Transaction transaction = block.transactions().get(index);
+        TransactionPlace place = new TransactionPlace(block.height(), index);
+        transaction.spends().forEach(outpoint -> writes.delete(Column.SPENDERS, key(outpoint)));
+        for (Bytes script : TransactionIndex.scripts(transaction, spent)) {
+            writes.delete(Column.OWNER_HISTORY, historyKey(script, place));
+        }
+    }
+
+    void deletePlace(RowWrites writes, Hash txid) {
+        writes.delete(Column.PLACES, key(txid));
+    }
+
+    private Bytes historyKey(Bytes script, TransactionPlace place) {
+        return historyPrefix(script).concat(LedgerCodec.place(place));
+    }
+
+    private static Bytes key(Hash txid) {
+        return txid.bytes().slice(0, TXID_BYTES);
+    }
+
+    private static Bytes key(OutPoint outpoint) {
+        return key(outpoint.txid()).concat(LittleEndian.u32(outpoint.vout()));
+    }
+}

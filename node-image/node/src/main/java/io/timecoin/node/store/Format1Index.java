@@ -1,0 +1,76 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.UtxoState;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The index as release 1.0.0 reads it, with whole ids in keys and values. {@link IndexMigration} empties it. */
+record Format1Index(Path directory, RowReads rows) implements TransactionIndex {
+    static final List<Column> COLUMNS = List.of(Column.TRANSACTIONS, Column.SPENT, Column.HISTORY);
+
+    @Override
+    public Optional<TransactionPlace> place(Hash txid) {
+        return rows.get(Column.TRANSACTIONS, txid.bytes())
+                .map(image ->
+                        StoreCodec.decode(
+                                directory, () -> "place of " + txid, image, LedgerCodec::toPlace));
+    }
+
+    @Override
+    public Optional<TransactionPlace> spender(OutPoint outpoint) {
+        return spent(outpoint).flatMap(spent -> place(spent.txid()));
+    }
+
+    Optional<UtxoState.Confirmed> spent(OutPoint outpoint) {
+        return rows.get(Column.SPENT, Bincode.encode(outpoint))
+                .map(image ->
+                        StoreCodec.decode(
+                                directory,
+                                () -> "spending of " + outpoint,
+                                image,
+                                LedgerCodec::toSpent));
+    }
+
+    @Override
+    public Column historyColumn() {
+        return Column.HISTORY;
+    }
+
+    @Override
+    public Bytes historyPrefix(Bytes script) {
+        return LedgerCodec.ownerPrefix(script);
+    }
+
+    @Override
+    public void put(RowWrites writes, Block block, int index, Optional<Long> page) {
+        Transaction transaction = block.transactions().get(index);
+        writes.put(
+                Column.TRANSACTIONS,
+                transaction.txid().bytes(),
+                LedgerCodec.place(new TransactionPlace(block.height(), index)));
+        Bytes spent =
+                LedgerCodec.spent(
+                        new UtxoState.Confirmed(
+                                transaction.txid(), block.height(), block.header().timestamp()));
+        for (OutPoint outpoint : transaction.spends()) {
+            writes.put(Column.SPENT, Bincode.encode(outpoint), spent);
+        }
+    }
+
+    @Override
+    public void putHistory(
+            RowWrites writes, Bytes script, TransactionPlace place, Supplier<Hash> txid) {
+        writes.put(
+                Column.HISTORY,
+                historyPrefix(script).concat(LedgerCodec.place(place)),
+                txid.get().bytes());
+    }
+}

@@ -1,0 +1,87 @@
+package io.timecoin.node.store;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prunes a store and migrates its format in the background. It works in short steps and for at most a third of the time, so
+ * that all masternodes can migrate at once and keep voting.
+ */
+public final class Housekeeping implements AutoCloseable {
+    /** Fewest blocks to keep: what peers are asked for after a usual absence, and more than status and consensus look back. */
+    public static final long MIN_KEPT = 1_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger("store");
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final int PAUSE_PER_STEP = 2;
+
+    private final ChainStore store;
+    private final long kept;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Thread thread =
+            Thread.ofPlatform().name("housekeeping").daemon().unstarted(this::run);
+
+    private Housekeeping(ChainStore store, long kept) {
+        this.store = store;
+        this.kept = kept;
+    }
+
+    /**
+     * Starts the work; close it before the store.
+     *
+     * @param kept how many of the newest blocks stay, {@link #MIN_KEPT} or more; all without
+     */
+    public static Housekeeping start(ChainStore store, Optional<Long> kept) {
+        if (kept.filter(blocks -> blocks < MIN_KEPT).isPresent()) {
+            throw new IllegalArgumentException("at least " + MIN_KEPT + " blocks are kept");
+        }
+        Housekeeping housekeeping = new Housekeeping(store, kept.orElse(Long.MAX_VALUE));
+        housekeeping.thread.start();
+        return housekeeping;
+    }
+
+    private void run() {
+        try {
+            Duration pause = Duration.ZERO;
+            while (!closing.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+                long start = System.nanoTime();
+                pause =
+                        step()
+                                ? Duration.ofNanos(PAUSE_PER_STEP * (System.nanoTime() - start))
+                                : LOOK_EVERY;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            LOG.error(
+                    "pruning and migration have stopped until the next start: {}",
+                    e.getMessage(),
+                    e);
+        }
+    }
+
+    /** Returns whether there was anything to do. */
+    private boolean step() {
+        boolean pruned = store.pruneStep(store.height() - kept + 1);
+        boolean migrated = store.migrateStep();
+        if (migrated && !store.isMigrating()) {
+            LOG.info("the store is migrated to format {}", store.format());
+        }
+        return pruned || migrated;
+    }
+
+    /** Waits for the step under way. */
+    @Override
+    public void close() {
+        closing.countDown();
+        try {
+            thread.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

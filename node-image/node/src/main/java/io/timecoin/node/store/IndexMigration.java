@@ -1,0 +1,181 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Moves the index and the finality certificates of format 1 to format 2 while the node runs. Each step is one atomic write
+ * that also stores how far it came, so a kill loses nothing, and readers look in both places meanwhile.
+ *
+ * <ol>
+ *   <li>The blocks of format 1 are indexed again, and their certificates go into pages.
+ *   <li>Of pruned blocks, only what {@link Pruning} keeps is taken over.
+ *   <li>The old index is deleted.
+ * </ol>
+ */
+final class IndexMigration {
+    /** The last height that was written in format 1. It is there until the migration has ended. */
+    private static final Bytes LAST = Bytes.utf8("migration-last");
+
+    /** The place of the next transaction to index. */
+    private static final Bytes NEXT = Bytes.utf8("migration-next");
+
+    /** The txid at which the search for pruned transactions goes on. */
+    private static final Bytes NEXT_PRUNED = Bytes.utf8("migration-next-pruned");
+
+    /** Above every key of the old index. */
+    private static final Bytes END = Bytes.fromHex("ff".repeat(64));
+
+    /** Transactions in a step. With 100 masternodes, their certificates take 15 MB on disk. */
+    private static final int STEP = 8 * CertificatePage.CAPACITY;
+
+    /**
+     * The step to format 2, which only notes what there is to do. It waits for rule set 3, which 1.0.0 cannot follow, so it does
+     * not shorten the time for a rollback. Stores that no operator finalizes move on too.
+     */
+    static final Formats.Migration BEGIN =
+            new Formats.Migration() {
+                @Override
+                public boolean isDue(Formats.Occasion occasion) {
+                    return occasion instanceof Formats.Occasion.BlockStored(int rules)
+                            && rules >= RuleSet.THIRD.number();
+                }
+
+                @Override
+                public void migrate(Database from, RowWrites writes) {
+                    from.rows()
+                            .get(Column.META, ChainStore.HEAD)
+                            .map(StoreCodec::toHead)
+                            .ifPresent(head ->
+                                    writes.put(Column.META, LAST, StoreCodec.key(head.height())));
+                }
+            };
+
+    private final Path directory;
+    private final Database database;
+    private final RowReads rows;
+    private final ChainStore store;
+    private final LedgerStore money;
+    private final CompactIndex index;
+
+    IndexMigration(Path directory, Database database, ChainStore store) {
+        this.directory = directory;
+        this.database = database;
+        this.rows = database.rows();
+        this.store = store;
+        this.money = store.money();
+        this.index = new CompactIndex(directory, rows);
+    }
+
+    static boolean isUnderWay(RowReads rows) {
+        return rows.get(Column.META, LAST).isPresent();
+    }
+
+    /** Takes the next step of a migration that is under way. */
+    void step() {
+        long last = StoreCodec.toHeight(rows.get(Column.META, LAST).orElseThrow());
+        TransactionPlace next =
+                kept(
+                        rows.get(Column.META, NEXT)
+                                .map(LedgerCodec::toPlace)
+                                .orElse(new TransactionPlace(0, 0)));
+        if (next.height() <= last) {
+            database.write(writes -> moveBlocks(writes, next, last));
+            return;
+        }
+        Bytes from = rows.get(Column.META, NEXT_PRUNED).orElse(Bytes.EMPTY);
+        List<Database.Row> places =
+                store.lowest() > 1
+                        ? rows.scan(Column.TRANSACTIONS, Bytes.EMPTY, from, STEP)
+                        : List.of();
+        if (places.isEmpty()) {
+            database.write(this::finish);
+            Stream.concat(Format1Index.COLUMNS.stream(), Stream.of(Column.FINALITY, Column.UNDO))
+                    .forEach(database::reclaim);
+        } else {
+            database.write(writes -> movePruned(writes, places));
+        }
+    }
+
+    /** This place, or the next one whose block is not pruned. */
+    private TransactionPlace kept(TransactionPlace place) {
+        return isPruned(place) ? new TransactionPlace(store.lowest(), 0) : place;
+    }
+
+    private boolean isPruned(TransactionPlace place) {
+        return place.height() > 0 && place.height() < store.lowest();
+    }
+
+    private void moveBlocks(RowWrites writes, TransactionPlace from, long last) {
+        TransactionPlace next = from;
+        for (int moved = 0; moved < STEP && next.height() <= last; ) {
+            Block block = store.checked(next.height()).block();
+            Map<OutPoint, Utxo> spent = money.spentOutputs(block.height());
+            int size = block.transactions().size();
+            int at = next.index();
+            while (at < size && moved < STEP) {
+                int to = Math.min(size, at + CertificatePage.CAPACITY);
+                movePage(writes, block, at, to, spent);
+                moved += to - at;
+                at = to;
+            }
+            next =
+                    at < size
+                            ? new TransactionPlace(block.height(), at)
+                            : kept(new TransactionPlace(block.height() + 1, 0));
+        }
+        writes.put(Column.META, NEXT, LedgerCodec.place(next));
+    }
+
+    private void movePage(
+            RowWrites writes, Block block, int from, int to, Map<OutPoint, Utxo> spent) {
+        long page = RowNumbers.first(block.height()) + from / CertificatePage.CAPACITY;
+        List<FinalityCertificate> certificates = new ArrayList<>();
+        for (int at = from; at < to; at++) {
+            Hash txid = block.transactions().get(at).txid();
+            Optional<FinalityCertificate> certificate = money.wholeCertificate(txid);
+            certificate.ifPresent(whole -> {
+                certificates.add(whole);
+                writes.delete(Column.FINALITY, txid.bytes());
+            });
+            index.putWithHistory(writes, block, at, spent, certificate.map(_ -> page));
+        }
+        if (!certificates.isEmpty()) {
+            CertificatePages.put(writes, page, certificates);
+        }
+    }
+
+    private void movePruned(RowWrites writes, List<Database.Row> places) {
+        for (Database.Row row : places) {
+            Hash txid = new Hash(row.key());
+            TransactionPlace place =
+                    StoreCodec.decode(
+                            directory, () -> "place of " + txid, row.value(), LedgerCodec::toPlace);
+            if (isPruned(place)) {
+                writes.delete(Column.FINALITY, row.key());
+                if (money.hasUnspent(txid)) {
+                    index.putPlace(writes, txid, place, Optional.empty());
+                }
+            }
+        }
+        writes.put(Column.META, NEXT_PRUNED, LedgerCodec.after(places.getLast().key()));
+    }
+
+    private void finish(RowWrites writes) {
+        Pruning.deleteDecided(writes, money);
+        Format1Index.COLUMNS.forEach(column -> writes.deleteRange(column, Bytes.EMPTY, END));
+        writes.deleteRange(Column.UNDO, StoreCodec.key(0), StoreCodec.key(store.lowest()));
+        List.of(LAST, NEXT, NEXT_PRUNED).forEach(key -> writes.delete(Column.META, key));
+    }
+}

@@ -1,0 +1,213 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.OutputLock;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks, transactions and certificates of recent payments that are in no block yet. They are in memory, and on disk as one
+ * row of {@link JournalEntry entries} for each write, from which a start restores them. Most are decided by a block within
+ * moments and never get rows of their own; {@link JournalWrites} evicts the others.
+ *
+ * <p>One thread applies entries, and any may read.
+ */
+final class Journal {
+    /** Rows that a start reads at once. */
+    private static final int PAGE = 256;
+
+    private final SequencedMap<OutPoint, Held<OutputLock>> locks = new LinkedHashMap<>();
+    private final SequencedMap<Hash, Held<Transaction>> transactions = new LinkedHashMap<>();
+    private final SequencedMap<Hash, Held<FinalityCertificate>> unsealed = new LinkedHashMap<>();
+    private final SequencedMap<Hash, Held<Long>> pages = new LinkedHashMap<>();
+    private long transactionBytes;
+    private long lastRow;
+    private long deletedBelow;
+
+    /** A value with the row that holds it. Each map has the oldest row first. */
+    private record Held<T>(T value, long row) {}
+
+    /** What the oldest rows held, and no block has decided. */
+    record Evicted(
+            Map<OutPoint, OutputLock> locks,
+            Map<Hash, Transaction> transactions,
+            Map<Hash, FinalityCertificate> certificates,
+            Map<Hash, Long> pages) {
+        /** The locks and transactions as rows of their own. */
+        List<StoreFiles.Promise> promises() {
+            List<StoreFiles.Promise> rows = new ArrayList<>();
+            locks.forEach((outpoint, lock) ->
+                    rows.add(row(Column.LOCKS, Bincode.encode(outpoint), LedgerCodec.lock(lock))));
+            transactions.forEach((txid, transaction) ->
+                    rows.add(row(Column.PENDING, txid.bytes(), Bincode.encode(transaction))));
+            return rows;
+        }
+
+        private static StoreFiles.Promise row(Column column, Bytes key, Bytes value) {
+            return new StoreFiles.Promise(column, new Database.Row(key, value));
+        }
+    }
+
+    private Journal() {}
+
+    /** @throws StoreRefused if a row is damaged */
+    static Journal read(Path directory, RowReads rows) {
+        Journal journal = new Journal();
+        rows.pages(Column.JOURNAL, PAGE)
+                .flatMap(List::stream)
+                .forEach(row -> {
+                    long number = StoreCodec.toHeight(row.key());
+                    List<JournalEntry> entries =
+                            StoreCodec.decode(
+                                    directory,
+                                    () -> "row " + number + " of the journal",
+                                    row.value(),
+                                    JournalCodec::decode);
+                    entries.forEach(entry -> journal.apply(entry, number));
+                });
+        return journal;
+    }
+
+    /** @param row that holds the entry, not below {@link #lastRow} */
+    synchronized void apply(JournalEntry entry, long row) {
+        lastRow = row;
+        switch (entry) {
+            case JournalEntry.Locked(Transaction transaction, long lockedAt) -> {
+                Held<OutputLock> lock =
+                        new Held<>(new OutputLock(transaction.txid(), lockedAt), row);
+                transaction.spends().forEach(outpoint -> locks.putLast(outpoint, lock));
+                if (transactions.putLast(transaction.txid(), new Held<>(transaction, row))
+                        == null) {
+                    transactionBytes += Bincode.size(transaction);
+                }
+            }
+            case JournalEntry.Contested(OutPoint outpoint, long lockedAt) ->
+                    locks.putLast(
+                            outpoint, new Held<>(OutputLock.contested(outpoint, lockedAt), row));
+            case JournalEntry.Certified(List<FinalityCertificate> certificates) -> {
+                for (FinalityCertificate certificate : certificates) {
+                    pages.remove(certificate.txid());
+                    unsealed.putLast(certificate.txid(), new Held<>(certificate, row));
+                }
+            }
+            case JournalEntry.Sealed(long page, List<Hash> txids) -> {
+                Held<Long> held = new Held<>(page, row);
+                for (Hash txid : txids) {
+                    unsealed.remove(txid);
+                    pages.putLast(txid, held);
+                }
+            }
+            case JournalEntry.Decided(List<Hash> txids, List<OutPoint> spent) -> {
+                txids.forEach(pages::remove);
+                txids.forEach(this::forget);
+                for (OutPoint outpoint : spent) {
+                    valueOf(locks.remove(outpoint)).ifPresent(lock -> forget(lock.txid()));
+                }
+            }
+        }
+    }
+
+    private void forget(Hash txid) {
+        valueOf(transactions.remove(txid))
+                .ifPresent(transaction -> transactionBytes -= Bincode.size(transaction));
+    }
+
+    /** Forgets what the rows below this one hold, and returns it. */
+    synchronized Evicted evictBelow(long row) {
+        Evicted evicted =
+                new Evicted(
+                        takeBelow(locks, row),
+                        takeBelow(transactions, row),
+                        takeBelow(unsealed, row),
+                        takeBelow(pages, row));
+        transactionBytes -= evicted.transactions().values().stream().mapToLong(Bincode::size).sum();
+        return evicted;
+    }
+
+    private static <K, V> Map<K, V> takeBelow(SequencedMap<K, Held<V>> map, long row) {
+        Map<K, V> taken = new LinkedHashMap<>();
+        while (oldestRow(map) < row) {
+            Map.Entry<K, Held<V>> oldest = map.pollFirstEntry();
+            taken.put(oldest.getKey(), oldest.getValue().value());
+        }
+        return taken;
+    }
+
+    /** The oldest row that still holds anything; those below it are not needed. */
+    synchronized long oldestRow() {
+        return LongStream.of(
+                        oldestRow(locks),
+                        oldestRow(transactions),
+                        oldestRow(unsealed),
+                        oldestRow(pages))
+                .reduce(lastRow + 1, Math::min);
+    }
+
+    private static long oldestRow(SequencedMap<?, ? extends Held<?>> map) {
+        return map.isEmpty() ? Long.MAX_VALUE : map.firstEntry().getValue().row();
+    }
+
+    /** Notes that the rows below {@link #oldestRow} are deleted, and returns the row below which they were before. */
+    synchronized long trim() {
+        long before = deletedBelow;
+        deletedBelow = oldestRow();
+        return before;
+    }
+
+    synchronized long lastRow() {
+        return lastRow;
+    }
+
+    /** Of the transactions, in binary form. */
+    synchronized long transactionBytes() {
+        return transactionBytes;
+    }
+
+    synchronized Optional<OutputLock> lock(OutPoint outpoint) {
+        return valueOf(locks.get(outpoint));
+    }
+
+    synchronized Optional<Transaction> transaction(Hash txid) {
+        return valueOf(transactions.get(txid));
+    }
+
+    /** The oldest first. */
+    synchronized List<Transaction> transactions() {
+        return transactions.values().stream().map(Held::value).toList();
+    }
+
+    /** The certificate of a transaction, if it is in no page yet. */
+    synchronized Optional<FinalityCertificate> unsealed(Hash txid) {
+        return valueOf(unsealed.get(txid));
+    }
+
+    /** The oldest certificates that are in no page yet. */
+    synchronized List<FinalityCertificate> unsealed(int limit) {
+        return unsealed.values().stream().limit(limit).map(Held::value).toList();
+    }
+
+    synchronized int unsealedCount() {
+        return unsealed.size();
+    }
+
+    /** The page with the certificate of a transaction. */
+    synchronized Optional<Long> page(Hash txid) {
+        return valueOf(pages.get(txid));
+    }
+
+    private static <T> Optional<T> valueOf(@Nullable Held<T> held) {
+        return held == null ? Optional.empty() : Optional.of(held.value());
+    }
+}

@@ -1,0 +1,172 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Gatherers;
+
+/**
+ * What one atomic write does to the {@link Journal}: it adds a row, seals certificates into pages, deletes the rows that blocks
+ * have decided, and evicts what stays undecided to rows of its own.
+ */
+final class JournalWrites {
+    /** Blocks after which a payment is evicted. The mempool holds the payments of two. */
+    static final int MAX_AGE = 4;
+
+    /** Bytes of transactions above which the oldest are evicted: three full blocks. */
+    static final long MAX_BYTES = 12_000_000;
+
+    private final Journal journal;
+    private final CertificatePages pages;
+    private final RowReads rows;
+    private final RowWrites writes;
+    private final long row;
+    private long awaited;
+    private final List<JournalEntry> entries = new ArrayList<>();
+    private final SequencedMap<Hash, FinalityCertificate> certified = new LinkedHashMap<>();
+
+    /** The certificates of this write's pages, which cannot be read back yet. */
+    private final Map<Hash, FinalityCertificate> sealed = new HashMap<>();
+
+    /** @param awaited the height above the head before the write */
+    JournalWrites(
+            Journal journal,
+            CertificatePages pages,
+            RowReads rows,
+            RowWrites writes,
+            long awaited) {
+        this.journal = journal;
+        this.pages = pages;
+        this.rows = rows;
+        this.writes = writes;
+        this.awaited = awaited;
+        this.row = RowNumbers.after(journal.lastRow(), awaited);
+    }
+
+    void add(JournalEntry entry) {
+        journal.apply(entry, row);
+        entries.add(entry);
+    }
+
+    void keep(FinalityCertificate certificate) {
+        certified.putLast(certificate.txid(), certificate);
+    }
+
+    /**
+     * Releases the locks and transactions that a block decides.
+     *
+     * @return the page with the certificate of each transaction that has one
+     */
+    Map<Hash, Long> decide(Block block) {
+        seal(1);
+        awaited = block.height() + 1;
+        List<Hash> txids = block.transactions().stream().map(Transaction::txid).toList();
+        List<OutPoint> spent =
+                block.transactions().stream()
+                        .flatMap(transaction -> transaction.spends().stream())
+                        .toList();
+        Map<Hash, Long> pageOf = new HashMap<>();
+        txids.forEach(txid -> journal.page(txid).ifPresent(page -> pageOf.put(txid, page)));
+        if (!spent.isEmpty()) {
+            releaseEvicted(txids, spent);
+            deleteIfPresent(Column.FINALITY, pageOf.keySet());
+            add(new JournalEntry.Decided(txids, spent));
+        }
+        return pageOf;
+    }
+
+    private void releaseEvicted(List<Hash> txids, List<OutPoint> spent) {
+        for (Database.Row lock :
+                rows.getAll(Column.LOCKS, spent.stream().map(Bincode::encode).toList())) {
+            writes.delete(Column.LOCKS, lock.key());
+            writes.delete(Column.PENDING, LedgerCodec.toLock(lock.value()).txid().bytes());
+        }
+        deleteIfPresent(Column.PENDING, txids);
+    }
+
+    /** These rows are rare, and to look for one costs less than to delete one. */
+    private void deleteIfPresent(Column column, Collection<Hash> txids) {
+        rows.getAll(column, txids.stream().map(Hash::bytes).toList())
+                .forEach(row -> writes.delete(column, row.key()));
+    }
+
+    /** Fills pages while at least so many certificates are in none. */
+    private void seal(int least) {
+        certified.values().stream()
+                .gather(Gatherers.windowFixed(CertificatePage.CAPACITY))
+                .forEach(window -> add(new JournalEntry.Certified(window)));
+        certified.clear();
+        while (journal.unsealedCount() >= least) {
+            List<FinalityCertificate> page = journal.unsealed(CertificatePage.CAPACITY);
+            page.forEach(certificate -> sealed.put(certificate.txid(), certificate));
+            add(
+                    new JournalEntry.Sealed(
+                            pages.add(writes, awaited, page),
+                            page.stream().map(FinalityCertificate::txid).toList()));
+        }
+    }
+
+    /** Ends the write. */
+    void finish() {
+        seal(CertificatePage.CAPACITY);
+        if (!entries.isEmpty()) {
+            writes.put(Column.JOURNAL, StoreCodec.key(row), JournalCodec.encode(entries));
+        }
+        evictBelow(RowNumbers.first(awaited - MAX_AGE));
+        while (journal.transactionBytes() > MAX_BYTES) {
+            evictBelow(journal.oldestRow() + 1);
+        }
+        long deletedBelow = journal.trim();
+        if (journal.oldestRow() > deletedBelow) {
+            // Ranges that overlapped would cost RocksDB quadratic time.
+            writes.deleteRange(
+                    Column.JOURNAL,
+                    StoreCodec.key(deletedBelow),
+                    StoreCodec.key(journal.oldestRow()));
+        }
+    }
+
+    /** Ends the write with everything in rows of its own, where format 1 has it. */
+    void evictAll() {
+        evictBelow(Long.MAX_VALUE);
+    }
+
+    private void evictBelow(long oldest) {
+        Journal.Evicted evicted = journal.evictBelow(oldest);
+        StoreFiles.keep(writes, evicted.promises());
+        evicted.certificates().values().forEach(this::putWhole);
+        evicted.pages()
+                .forEach((txid, page) ->
+                        Optional.ofNullable(sealed.get(txid))
+                                .or(() -> pages.find(page, txid))
+                                .ifPresent(this::putWhole));
+    }
+
+    /** Gives a certificate a row of its own. */
+    void putWhole(FinalityCertificate certificate) {
+        writes.put(Column.FINALITY, certificate.txid().bytes(), certificate.toBytes());
+    }
+
+    /** Moves everything out of the journal of a database that nobody else uses. */
+    static void empty(Path directory, Database database) {
+        RowReads rows = database.rows();
+        Journal journal = Journal.read(directory, rows);
+        CertificatePages pages = new CertificatePages(directory, rows);
+        database.write(writes -> {
+            new JournalWrites(journal, pages, rows, writes, 0).evictAll();
+            writes.deleteRange(Column.JOURNAL, StoreCodec.key(0), StoreCodec.key(Long.MAX_VALUE));
+        });
+    }
+}

@@ -1,0 +1,99 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Hash;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Deletes old blocks with their index rows, undo data and finality certificates. What stays grows only with the coins, apart
+ * from the commit certificates: a transaction keeps its place while it has an unspent output, whose confirmations that gives.
+ */
+final class Pruning {
+    /** Transactions after which a step ends with the block that it is in: about 20 ms. */
+    private static final int STEP = 1_000;
+
+    private final ChainStore store;
+    private final Database database;
+    private final CompactIndex index;
+    private final LedgerStore money;
+
+    Pruning(Path directory, Database database, ChainStore store) {
+        this.store = store;
+        this.database = database;
+        this.index = new CompactIndex(directory, database.rows());
+        this.money = store.money();
+    }
+
+    /** Deletes the lowest blocks in one atomic write, none from this height on. */
+    void step(long limit) {
+        boolean prunesIndex = Formats.hasJournal(store.format());
+        database.write(writes -> {
+            long from = store.lowest();
+            long height = from;
+            for (int transactions = 0; height < limit && transactions < STEP; height++) {
+                Block block = store.checked(height).block();
+                writes.delete(Column.BLOCKS, StoreCodec.key(height));
+                // Release 1.0.0 serves history from these rows; the migration drops them.
+                if (prunesIndex) {
+                    deleteRows(writes, block);
+                }
+                transactions += block.transactions().size();
+            }
+            deleteDecided(writes, money);
+            deletePages(writes, from, height);
+            writes.put(Column.META, ChainStore.PRUNED_BELOW, StoreCodec.key(height));
+        });
+    }
+
+    private void deleteRows(RowWrites writes, Block block) {
+        Map<OutPoint, Utxo> spent = money.spentOutputs(block.height());
+        Set<Hash> forgotten = new HashSet<>();
+        for (int at = 0; at < block.transactions().size(); at++) {
+            index.deleteEffects(writes, block, at, spent);
+            forgotten.add(block.transactions().get(at).txid());
+        }
+        database.rows()
+                .getAll(Column.FINALITY, forgotten.stream().map(Hash::bytes).toList())
+                .forEach(row -> writes.delete(Column.FINALITY, row.key()));
+        writes.delete(Column.UNDO, StoreCodec.key(block.height()));
+        block.transactions().stream()
+                .flatMap(transaction -> transaction.spends().stream())
+                .map(OutPoint::txid)
+                .filter(parent ->
+                        index.place(parent).filter(place -> place.height() > 0).isPresent())
+                .forEach(forgotten::add);
+        forgotten.stream()
+                .filter(txid -> !money.hasUnspent(txid))
+                .forEach(txid -> index.deletePlace(writes, txid));
+    }
+
+    /**
+     * Deletes the transactions that lost against a block after their lock was contested or replaced. Only the index tells that
+     * they are decided, and without it they would return in lock reports.
+     */
+    static void deleteDecided(RowWrites writes, LedgerStore money) {
+        money.evicted()
+                .filter(transaction -> transaction.spends().stream().anyMatch(money::isSpent))
+                .forEach(transaction -> writes.delete(Column.PENDING, transaction.txid().bytes()));
+    }
+
+    /** A page serves the blocks of its own height and of the few after it. */
+    private void deletePages(RowWrites writes, long from, long below) {
+        for (long height = from; height < below; height++) {
+            long first = RowNumbers.first(height - JournalWrites.MAX_AGE);
+            long end = RowNumbers.first(height - JournalWrites.MAX_AGE + 1);
+            database.rows()
+                    .keys(
+                            Column.APPROVALS,
+                            StoreCodec.key(first),
+                            StoreCodec.key(end),
+                            Integer.MAX_VALUE)
+                    .forEach(page -> writes.delete(Column.APPROVALS, page));
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.RuleSet;
+import java.util.function.BooleanSupplier;
+
+/** Does at once what {@link Housekeeping} does in the background. */
+public final class Housework {
+    private Housework() {}
+
+    static void prune(ChainStore store, long below) {
+        finish(() -> store.pruneStep(below));
+    }
+
+    static void beginMigration(ChainStore store) {
+        store.moveOn(new Formats.Occasion.BlockStored(RuleSet.THIRD.number()));
+    }
+
+    public static void migrate(ChainStore store) {
+        beginMigration(store);
+        finish(store::migrateStep);
+    }
+
+    private static void finish(BooleanSupplier step) {
+        boolean more = true;
+        while (more) {
+            more = step.getAsBoolean();
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.timecoin.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.core.Write;
+import io.timecoin.node.crypto.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class IndexMigrationTest {
+    @TempDir private Path directory;
+    private final TestChain chain = new TestChain();
+    private final TestPayments payments = new TestPayments(chain, 1);
+    private Utxo resting;
+
+    private ChainStore open(String name) {
+        return ChainStore.open(directory.resolve(name), chain.identity());
+    }
+
+    /** Format 1, with a block that takes more than one step. */
+    @BeforeEach
+    void write() {
+        try (ChainStore store = open("data")) {
+            store.write(payments.begin(1_300));
+            resting = payments.coin();
+            IntStream.of(10, 0, 130, 1_200, 0, 300).forEach(count -> pay(store, count));
+        }
+    }
+
+    private void pay(ChainStore store, int count) {
+        List<Transaction> paid = payments.pay(count);
+        payments.write(store, paid, count == 0 ? List.of() : payments.certify(paid, 4, 8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 6})
+    void aKillInOrAfterAnyStepChangesNoAnswerAndTheNextStartGoesOn(long lowest) throws IOException {
+        Path data = directory.resolve("data");
+        long head = chain.head().height();
+        List<Object> expected;
+        try (ChainStore store = open("data")) {
+            Housework.prune(store, lowest);
+            expected = LedgerAnswers.of(store, head);
+            Housework.beginMigration(store);
+        }
+        int steps = 0;
+        for (boolean more = true; more; steps++) {
+            try (ChainStore store = open("data")) {
+                long start = Files.size(Crash.log(data));
+                store.migrateStep();
+                more = store.isMigrating();
+                // The last step flushes, and its log is gone.
+                if (more) {
+                    Crash.cut(
+                            data,
+                            (start + Files.size(Crash.log(data))) / 2,
+                            directory.resolve("torn" + steps));
+                    assertGoesOn("torn" + steps, head, expected);
+                }
+            }
+        }
+        assertThat(steps).isGreaterThan(2);
+        assertGoesOn("data", head, expected);
+    }
+
+    private void assertGoesOn(String name, long head, List<Object> expected) {
+        try (ChainStore store = open(name)) {
+            assertThat(LedgerAnswers.of(store, head)).isEqualTo(expected);
+            Housework.migrate(store);
+            assertThat(LedgerAnswers.of(store, head)).isEqualTo(expected);
+            assertThat(store.money().place(resting.outpoint().txid()))
+                    .contains(new TransactionPlace(2, 1));
+            assertThat(store.verify()).isEqualTo(head + 1);
+        }
+        assertThat(rows(name, Column.TRANSACTIONS, Column.SPENT, Column.HISTORY, Column.FINALITY))
+                .isZero();
+    }
+
+    @Test
+    void theFormatChangesOnlyWhenTheReleaseBeforeCannotFollowTheChain() {
+        try (ChainStore store = open("data")) {
+            store.finalizeVersion("1.1.0");
+            store.write(List.of(chain.nextUnder(RuleSet.SECOND)));
+            assertThat(store.format()).isOne();
+
+            store.write(List.of(chain.nextUnder(RuleSet.THIRD)));
+
+            assertThat(store.format()).isEqualTo(2);
+            assertThat(store.isMigrating()).isTrue();
+        }
+    }
+
+    @Test
+    void aTransactionThatLostAgainstABlockGoesWithThatBlock() {
+        try (ChainStore store = open("data")) {
+            Housework.migrate(store);
+            Utxo coin = payments.coin();
+            Transaction loser = payments.spend(List.of(coin, payments.coin()), 1);
+            store.write(List.of(new Write.Lock(loser, 1), new Write.Contest(coin.outpoint(), 2)));
+            store.write(List.of(payments.commit(List.of(payments.spend(List.of(coin), 1)))));
+            IntStream.rangeClosed(0, JournalWrites.MAX_AGE).forEach(_ -> pay(store, 0));
+            assertThat(store.money().pending(9)).containsExactly(loser);
+
+            Housework.prune(store, store.height());
+
+            assertThat(store.money().pending(9)).isEmpty();
+        }
+    }
+
+    @Test
+    void blocksThatComeDuringTheMigrationAndARebuildKeepTheirCertificates() {
+        try (ChainStore store = open("data")) {
+            Housework.beginMigration(store);
+            store.migrateStep();
+            pay(store, 200);
+            List<Object> expected = LedgerAnswers.of(store, store.height());
+
+            store.rebuild(chain.genesis());
+            assertThat(LedgerAnswers.of(store, store.height())).isEqualTo(expected);
+            Housework.migrate(store);
+            assertThat(LedgerAnswers.of(store, store.height())).isEqualTo(expected);
+            store.rebuild(chain.genesis());
+            assertThat(LedgerAnswers.of(store, store.height())).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void blocksThatWerePrunedAndFetchedAgainHaveTheirWholeHistory() {
+        try (ChainStore store = open("data")) {
+            Housework.migrate(store);
+            List<Object> histories = histories(store);
+            Housework.prune(store, 7);
+            assertThat(histories(store)).isNotEqualTo(histories);
+
+            for (int height = 6; height > 0; height--) {
+                store.write(List.of(new Write.KeepOld(chain.commits().get(height).block())));
+            }
+
+            assertThat(histories(store)).isEqualTo(histories);
+        }
+    }
+
+    private List<Object> histories(ChainStore store) {
+        return payments.scripts().stream()
+                .<Object>map(script -> store.money().history(script, Optional.empty(), 1_000))
+                .toList();
+    }
+
+    @Test
+    void whatPruningLeavesGrowsWithTheCoinsAndNotWithThePayments() {
+        try (ChainStore store = open("data")) {
+            Housework.migrate(store);
+            IntStream.of(1_000, 1_000, 1_000, 0, 0, 0, 0, 0, 0).forEach(count -> pay(store, count));
+
+            Housework.prune(store, store.height());
+
+            assertThat(store.money().place(resting.outpoint().txid()))
+                    .contains(new TransactionPlace(2, 1));
+            assertThat(rows("data", Column.PLACES))
+                    .isLessThanOrEqualTo(rows("data", Column.UTXOS) + 1);
+            assertThat(
+                            rows(
+                                    "data",
+                                    Column.SPENDERS,
+                                    Column.UNDO,
+                                    Column.APPROVALS,
+                                    Column.FINALITY,
+                                    Column.JOURNAL))
+                    .isZero();
+            assertThat(rows("data", Column.OWNER_HISTORY))
+                    .as("of the first and the last block")
+                    .isLessThan(5);
+        }
+    }
+
+    private long rows(String name, Column... columns) {
+        try (Database database = StoreFiles.openToRead(directory.resolve(name))) {
+            return Stream.of(columns)
+                    .mapToLong(column ->
+                            database.rows()
+                                    .scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE)
+                                    .size())
+                    .sum();
+        }
+    }
+}

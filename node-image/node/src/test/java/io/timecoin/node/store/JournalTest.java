@@ -1,0 +1,281 @@
+package io.timecoin.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.core.Write;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.simulated.MemoryFinalityStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The store keeps locks, transactions and certificates exactly as the simulator's does, wherever it holds them. */
+class JournalTest {
+    @TempDir private Path directory;
+    private final TestChain chain = new TestChain();
+    private final TestPayments payments = new TestPayments(chain, 1);
+    private final MemoryFinalityStore model = new MemoryFinalityStore();
+    private final List<Transaction> seen = new ArrayList<>();
+    private final List<Transaction> undecided = new ArrayList<>();
+
+    private ChainStore open(String name) {
+        return ChainStore.open(directory.resolve(name), chain.identity());
+    }
+
+    private ChainStore journaled(int coins) {
+        ChainStore store = open("data");
+        store.write(payments.begin(coins));
+        Housework.migrate(store);
+        return store;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void randomWritesRestartsAndAMigrationChangeNoAnswer(long seed) {
+        Random random = new Random(seed);
+        int migratedAt = random.nextInt(40);
+        ChainStore store = open("data");
+        store.write(payments.begin(2_000));
+        for (int tick = 0; tick < 120; tick++) {
+            store.write(randomBatch(random));
+            if (tick == migratedAt) {
+                Housework.beginMigration(store);
+            }
+            if (random.nextInt(20) == 0) {
+                store.migrateStep();
+            }
+            if (random.nextInt(12) == 0) {
+                assertAsModel(store.money());
+                store.close();
+                store = open("data");
+                assertAsModel(store.money());
+            }
+        }
+        assertAsModel(store.money());
+        store.close();
+    }
+
+    private List<Write> randomBatch(Random random) {
+        List<Write> batch = new ArrayList<>();
+        for (int parts = 1 + random.nextInt(3); parts > 0; parts--) {
+            switch (random.nextInt(6)) {
+                case 0, 1 ->
+                        batch.addAll(
+                                lock(payments.pay(1 + random.nextInt(30)), random.nextInt(99)));
+                case 2 -> batch.addAll(certify(some(random, 2)));
+                case 3 -> batch.addAll(contest(some(random, 20)));
+                case 4 -> batch.addAll(lockRivals());
+                default -> batch.add(commit(some(random, 3)));
+            }
+        }
+        return batch;
+    }
+
+    private List<Transaction> some(Random random, int oneIn) {
+        return undecided.stream().filter(_ -> random.nextInt(oneIn) == 0).toList();
+    }
+
+    private List<Write> lock(List<Transaction> transactions, long lockedAt) {
+        seen.addAll(transactions);
+        undecided.addAll(transactions);
+        transactions.forEach(transaction -> model.keepLocks(transaction, lockedAt));
+        return transactions.stream()
+                .<Write>map(transaction -> new Write.Lock(transaction, lockedAt))
+                .toList();
+    }
+
+    /** This node locks two coins for a transaction, and a rival may spend one of them in a block. */
+    private List<Write> lockRivals() {
+        Utxo shared = payments.coin();
+        Transaction loser = payments.spend(List.of(shared, payments.coin()), 1);
+        Transaction winner = payments.spend(List.of(shared), 1);
+        List<Write> writes = lock(List.of(loser), 7);
+        undecided.remove(loser);
+        undecided.add(winner);
+        seen.add(winner);
+        return writes;
+    }
+
+    private List<Write> certify(List<Transaction> transactions) {
+        List<FinalityCertificate> certificates =
+                transactions.isEmpty() ? List.of() : payments.certify(transactions, 4, 5);
+        certificates.forEach(
+                certificate -> model.certificates().put(certificate.txid(), certificate));
+        return certificates.stream().<Write>map(Write.KeepCertificate::new).toList();
+    }
+
+    private List<Write> contest(List<Transaction> transactions) {
+        List<OutPoint> outpoints =
+                transactions.stream()
+                        .filter(transaction -> model.transaction(transaction.txid()).isPresent())
+                        .map(transaction -> transaction.spends().getFirst())
+                        .toList();
+        outpoints.forEach(outpoint -> model.contest(outpoint, 9));
+        return outpoints.stream().<Write>map(outpoint -> new Write.Contest(outpoint, 9)).toList();
+    }
+
+    private Write commit(List<Transaction> transactions) {
+        undecided.removeAll(transactions);
+        Write.Commit commit = payments.commit(transactions);
+        model.commit(commit.block().block());
+        return commit;
+    }
+
+    private void assertAsModel(LedgerStore money) {
+        assertLocksAsModel(money);
+        for (Transaction transaction : seen) {
+            Hash txid = transaction.txid();
+            assertThat(money.certificate(txid)).isEqualTo(model.certificate(txid));
+            assertThat(money.isInBlock(txid)).isEqualTo(model.isInBlock(txid));
+            transaction
+                    .spends()
+                    .forEach(spend ->
+                            assertThat(money.isSpent(spend)).isEqualTo(model.isSpent(spend)));
+        }
+    }
+
+    private void assertLocksAsModel(LedgerStore money) {
+        assertThat(Set.copyOf(money.pending(Integer.MAX_VALUE)))
+                .isEqualTo(Set.copyOf(model.pending(Integer.MAX_VALUE)));
+        for (Transaction transaction : seen) {
+            assertThat(money.transaction(transaction.txid()))
+                    .isEqualTo(model.transaction(transaction.txid()));
+            transaction
+                    .spends()
+                    .forEach(spend -> assertThat(money.lock(spend)).isEqualTo(model.lock(spend)));
+        }
+    }
+
+    @Test
+    void aCrashInAWriteLosesThatWriteAsAWholeAndNoneBefore() throws IOException {
+        Path data = directory.resolve("data");
+        try (ChainStore store = journaled(400)) {
+            List<Supplier<List<Write>>> ticks =
+                    List.of(
+                            () -> lock(payments.pay(200), 1),
+                            () -> certify(List.copyOf(undecided)),
+                            () -> List.of(commit(List.copyOf(undecided.subList(0, 150)))),
+                            () ->
+                                    IntStream.range(0, JournalWrites.MAX_AGE)
+                                            .mapToObj(_ -> commit(List.of()))
+                                            .toList(),
+                            () -> List.of(commit(List.copyOf(undecided))));
+            for (int tick = 0; tick < ticks.size(); tick++) {
+                List<Write> batch = ticks.get(tick).get();
+                List<Object> before = answers(store.money());
+                long start = Files.size(Crash.log(data));
+                store.write(batch);
+                long end = Files.size(Crash.log(data));
+
+                Crash.cut(data, (start + end) / 2, directory.resolve("torn" + tick));
+                Crash.copy(data, directory.resolve("killed" + tick));
+
+                try (ChainStore torn = open("torn" + tick);
+                        ChainStore killed = open("killed" + tick)) {
+                    assertThat(answers(torn.money())).isEqualTo(before);
+                    assertAsModel(killed.money());
+                }
+            }
+        }
+    }
+
+    private List<Object> answers(LedgerStore money) {
+        return seen.stream()
+                .<Object>map(transaction ->
+                        List.of(
+                                money.lock(transaction.spends().getFirst()),
+                                money.transaction(transaction.txid()),
+                                money.certificate(transaction.txid()),
+                                money.place(transaction.txid())))
+                .toList();
+    }
+
+    @Test
+    void paymentsThatBlocksDecideInTimeLeaveNoRowsOfTheirOwnAndNoJournal() {
+        try (ChainStore store = journaled(300)) {
+            store.write(lock(payments.pay(300), 1));
+            store.write(certify(List.copyOf(undecided)));
+            assertThat(rows(Column.JOURNAL)).isEqualTo(2);
+
+            store.write(List.of(commit(List.copyOf(undecided))));
+
+            assertThat(List.of(Column.JOURNAL, Column.LOCKS, Column.PENDING, Column.FINALITY))
+                    .allSatisfy(column -> assertThat(rows(column)).isZero());
+            assertAsModel(store.money());
+        }
+    }
+
+    @Test
+    void withoutBlocksTheJournalStaysWithinItsLimitAndLosesNothing() {
+        try (ChainStore store = journaled(20)) {
+            for (int i = 0; i < 14; i++) {
+                store.write(lock(List.of(payments.spend(List.of(payments.coin()), 18_000)), 1));
+            }
+
+            assertThat(rows(Column.JOURNAL))
+                    .isEqualTo(JournalWrites.MAX_BYTES / Bincode.size(seen.getFirst()));
+            assertAsModel(store.money());
+        }
+    }
+
+    @Test
+    void aResyncKeepsTheLocksOfTheJournal() {
+        try (ChainStore store = journaled(10)) {
+            store.write(lock(payments.pay(10), 1));
+        }
+
+        ChainStore.reset(directory.resolve("data"), chain.identity(), false);
+
+        try (ChainStore store = open("data")) {
+            assertLocksAsModel(store.money());
+        }
+    }
+
+    @Test
+    void theJournalOfABackupDoesNotReplaceWhatTheKeyHasLocked() {
+        try (ChainStore other = journaled(1)) {
+            Utxo coin = payments.coin();
+            other.write(List.of(new Write.Lock(payments.spend(List.of(coin), 1), 1)));
+            Backup.create(directory.resolve("data"), directory.resolve("backup"), chain.identity());
+            try (ChainStore own = open("own")) {
+                Housework.beginMigration(own);
+                own.write(lock(List.of(payments.spend(List.of(coin), 1)), 2));
+            }
+
+            Backup.restore(
+                    directory.resolve("backup"),
+                    directory.resolve("own"),
+                    chain.identity(),
+                    chain.proof(),
+                    false);
+
+            try (ChainStore own = open("own")) {
+                assertThat(own.money().lock(coin.outpoint()))
+                        .isEqualTo(model.lock(coin.outpoint()))
+                        .isPresent();
+            }
+        }
+    }
+
+    private long rows(Column column) {
+        try (Database database = StoreFiles.openToRead(directory.resolve("data"))) {
+            return database.rows().scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).size();
+        }
+    }
+}

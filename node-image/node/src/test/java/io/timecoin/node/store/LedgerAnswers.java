@@ -1,0 +1,52 @@
+package io.timecoin.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Bytes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Everything that clients can learn from a store about the transactions of some blocks, to compare stores by. */
+public final class LedgerAnswers {
+    private LedgerAnswers() {}
+
+    /** Of all blocks that the store has, up to a height. */
+    public static List<Object> of(ChainStore store, long head) {
+        LedgerStore money = store.money();
+        List<Object> answers = new ArrayList<>();
+        Set<Bytes> scripts = new LinkedHashSet<>();
+        for (long height = 0; height <= head; height++) {
+            boolean isKept = store.block(height).isPresent();
+            for (Transaction transaction :
+                    store.block(height)
+                            .map(block -> block.block().transactions())
+                            .orElse(List.of())) {
+                answers.add(money.place(transaction.txid()).orElseThrow());
+                answers.add(money.certificate(transaction.txid()));
+                transaction
+                        .spends()
+                        .forEach(spend -> answers.add(money.spender(spend).orElseThrow()));
+                transaction.outputs().forEach(output -> scripts.add(output.scriptPubkey()));
+            }
+            money.spentBy(height).stream()
+                    .filter(_ -> isKept)
+                    .map(Utxo::outpoint)
+                    .min(Comparator.naturalOrder())
+                    .ifPresent(spent -> answers.add(money.spent(spent)));
+        }
+        for (Bytes script : scripts) {
+            List<TransactionPlace> history =
+                    money.historyAfter(script, Optional.empty(), Integer.MAX_VALUE);
+            assertThat(money.history(script, Optional.empty(), Integer.MAX_VALUE))
+                    .isEqualTo(history.reversed());
+            answers.add(history.stream().filter(place -> place.height() <= head).toList());
+        }
+        return answers;
+    }
+}

@@ -1,0 +1,63 @@
+package io.timecoin.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Transaction;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The disk space that docs/benchmarks.md states for a payment. */
+class PaymentSizeTest {
+    private static final int COINS = 2_000;
+
+    @TempDir private Path directory;
+    private final TestChain chain = new TestChain();
+    private final TestPayments payments = new TestPayments(chain, 1);
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 4, 8, 1000, 990",
+        "2, 4, 8, 1000, 410",
+        "1, 100, 8, 1000, 8100",
+        "2, 100, 8, 1000, 1600",
+        "1, 4, 1, 46, 820",
+        "2, 4, 1, 46, 620",
+        "1, 100, 1, 46, 7600",
+        "2, 100, 1, 46, 4900"
+    })
+    void aPaymentTakesAsMuchAsStated(
+            int format, int masternodes, int batch, int perBlock, long stated) {
+        try (ChainStore store = ChainStore.open(directory.resolve("data"), chain.identity())) {
+            store.write(payments.begin(COINS));
+            if (format == 2) {
+                Housework.migrate(store);
+            }
+            pay(store, COINS / perBlock + 1, perBlock, masternodes, batch);
+            long before = bytes("before");
+            int blocks = COINS / perBlock;
+
+            pay(store, blocks, perBlock, masternodes, batch);
+
+            long each = (bytes("after") - before) / ((long) blocks * perBlock);
+            assertThat(each).isBetween(stated * 97 / 100, stated * 103 / 100);
+        }
+    }
+
+    private void pay(ChainStore store, int blocks, int perBlock, int masternodes, int batch) {
+        for (int i = 0; i < blocks; i++) {
+            List<Transaction> paid = payments.pay(perBlock);
+            payments.write(store, paid, payments.certify(paid, masternodes, batch));
+        }
+    }
+
+    /** A backup has everything in compact files. */
+    private long bytes(String name) {
+        Backup.create(directory.resolve("data"), directory.resolve(name), chain.identity());
+        return StoreSummary.read(directory.resolve(name)).fileBytes().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+}
