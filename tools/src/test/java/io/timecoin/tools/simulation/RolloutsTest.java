@@ -166,6 +166,12 @@ class RolloutsTest {
         Rollouts.imageWithoutApprovals(simulation, TEN_MINUTES);
     }
 
+    /** The deadline falls between the two blocks that the blocks gate waits for. */
+    @Test
+    void anImageThatApprovesNoPaymentsIsNotBlamedForBlocksThatStillHaveTime() {
+        Rollouts.imageWithoutApprovals(simulation, Duration.ofMinutes(1));
+    }
+
     @Test
     void anImageWithoutTheProbePassesIdleAndUnderTraffic() {
         Cluster cluster = new Cluster(4, TWO_SECONDS).running(LATE_1_0);
