@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "money",
         description =
                 "Measures the default local network under peak, excessive, steady and burst load, then "
-                        + "with a large UTXO set, and prints medians. A round takes about three minutes.")
+                        + "with a large UTXO set, and prints medians. A round takes about four minutes.")
 final class BenchMoney extends Benchmark {
 
     @Option(

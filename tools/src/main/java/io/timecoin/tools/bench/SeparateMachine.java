@@ -70,7 +70,7 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         StateFiles.deleteTree(folder);
     }
 }

@@ -35,10 +35,10 @@ final class DatabaseOptions implements AutoCloseable {
     static final long WRITE_BUFFER = 4L << 20;
 
     /** Bytes over all column families; then the largest buffer is flushed. */
-    private static final long ALL_WRITE_BUFFERS = 24L << 20;
+    private static final long ALL_WRITE_BUFFERS = 10L << 20;
 
     /** Bytes of log read again at a start; then the oldest buffer is flushed. */
-    private static final long WRITE_AHEAD_LOG = 64L << 20;
+    private static final long WRITE_AHEAD_LOG = 24L << 20;
 
     /** Bytes over all column families while a database is filled, by a process that does nothing else. */
     private static final long FILLING_BUFFERS = 96L << 20;
