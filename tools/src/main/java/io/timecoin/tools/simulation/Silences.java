@@ -61,7 +61,9 @@ final class Silences {
 
         for (VirtualNode lost : voters.subList(0, 3)) {
             network.remove(lost);
-            network.run(SLOW_BLOCKS.hour().plus(SLOW_BLOCKS.interval()));
+            // Its last vote may count for the next block, and a leader knows the silence as of the
+            // block before its own.
+            network.run(SLOW_BLOCKS.hour().plus(SLOW_BLOCKS.interval().multipliedBy(3)));
             requirePromptUnseating(simulation, chain, lost);
         }
 

@@ -82,6 +82,18 @@ class ScenarioTest {
         run(Scenario.STOPS_AND_FAULTS, seed);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = 16)
+    void aStandbyThatMissedTheBlockThatSeatsItFetchesThatBlock(long seed) {
+        run(Scenario.NEWCOMER_HANDS_LOCKS_ON, seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {24, 30, 37})
+    void aVoterIsUnseatedThoughItsLastVoteCameAfterTheBlock(long seed) {
+        run(Scenario.SEVEN_SHRINK_TO_FOUR, seed);
+    }
+
     private static void run(Scenario scenario, long seed) {
         Simulation simulation = new Simulation(seed, List.of());
         try {

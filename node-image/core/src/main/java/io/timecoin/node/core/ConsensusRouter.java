@@ -37,6 +37,7 @@ final class ConsensusRouter {
     /** A peer is not asked how far its chain goes for this long because of its messages of later heights. */
     private static final Duration QUESTIONS_PAUSE = Duration.ofSeconds(1);
 
+    private final PublicKey own;
     private final SignatureVerifier signatures;
     private final LocalChain chain;
     private final HeightDriver driver;
@@ -47,11 +48,13 @@ final class ConsensusRouter {
     private final PeerPause asked;
 
     ConsensusRouter(
+            PublicKey own,
             SignatureVerifier signatures,
             LocalChain chain,
             HeightDriver driver,
             PassingOn passing,
             Step<NodeEffect> step) {
+        this.own = own;
         this.signatures = signatures;
         this.chain = chain;
         this.driver = driver;
@@ -68,12 +71,21 @@ final class ConsensusRouter {
             check(from, message, height);
         } else if (height == next || height == next + 1) {
             early.keep(from, height, message);
-        } else if (height > next) {
-            if (asked.begin(from)) {
-                step.add(new Act.Send(from, new GetChainStatus()));
+            // A late voter's votes are answered with the certificate. Others would wait for the
+            // block after it, which never comes if the one they lack has made them a voter.
+            if (height > next && !chain.members().contains(own)) {
+                askHeight(from);
             }
+        } else if (height > next) {
+            askHeight(from);
         } else if (!(message instanceof BlockCommit) && answered.begin(from)) {
             answerLate(from, height);
+        }
+    }
+
+    private void askHeight(ConnectionId peer) {
+        if (asked.begin(peer)) {
+            step.add(new Act.Send(peer, new GetChainStatus()));
         }
     }
 

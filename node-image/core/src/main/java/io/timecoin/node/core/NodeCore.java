@@ -129,7 +129,7 @@ public final class NodeCore {
                         activity,
                         budget,
                         step);
-        consensus = new ConsensusRouter(signatures, chain, driver, passing, step);
+        consensus = new ConsensusRouter(own, signatures, chain, driver, passing, step);
         peerHeights = new PeerHeights(peers, chain, step);
         QueryResponder responder = new QueryResponder(chain, finality);
         membersSeen = chain.members();
