@@ -1,7 +1,7 @@
 package io.timecoin.tools.simulation;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.Member;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +15,9 @@ final class Silences {
     private static final Timescale PACE =
             Timescale.shortened(
                     VirtualNetwork.BLOCK_INTERVAL, Duration.ofSeconds(30), Duration.ofSeconds(210));
+
+    /** Blocks by which the hour of a silent voter may end earlier at one node than at another. */
+    private static final int EARLY_BLOCKS = 2;
 
     /** An hour of six blocks, as on the main network. */
     private static final Timescale SLOW_BLOCKS =
@@ -61,9 +64,10 @@ final class Silences {
 
         for (VirtualNode lost : voters.subList(0, 3)) {
             network.remove(lost);
-            // Its last vote may count for the next block, and a leader knows the silence as of the
-            // block before its own.
-            network.run(SLOW_BLOCKS.hour().plus(SLOW_BLOCKS.interval().multipliedBy(3)));
+            network.run(SLOW_BLOCKS.hour());
+            chain.await(
+                    () -> network.up().stream().allMatch(node -> hasTimedOut(node, lost)),
+                    lost + " has been silent for an hour");
             requirePromptUnseating(simulation, chain, lost);
         }
 
@@ -72,24 +76,39 @@ final class Silences {
         chain.requireAlive("with three of the first seven voters");
     }
 
-    /** One leader may hold the motion back, because it tried it a moment before the hour was over for the others. Two may not. */
+    /** Whether the node has heard nothing of the voter for an hour, or has unseated it. */
+    private static boolean hasTimedOut(VirtualNode node, VirtualNode voter) {
+        return node.status().seats().voters().stream()
+                .filter(seat -> seat.nodeId().equals(voter.id().toHex()))
+                .allMatch(seat -> seat.silentSeconds() >= SLOW_BLOCKS.hour().toSeconds());
+    }
+
+    /** Only a leader that tried the motion before the hour was over for the others may hold it back. */
     private static void requirePromptUnseating(
             Simulation simulation, OpenChain chain, VirtualNode lost) {
         VirtualNetwork network = chain.network();
-        Set<Member> idleLeaders = new HashSet<>();
+        Set<Member> early = new HashSet<>();
+        for (long height = network.height() - EARLY_BLOCKS + 1;
+                height <= network.height();
+                height++) {
+            early.add(firstLeader(network, height));
+        }
         Instant deadline = network.now().plus(SLOW_BLOCKS.hour().multipliedBy(3));
         while (chain.isVoter(lost)) {
-            ChainState head = network.highest().disk().head();
-            Member leader = network.members().leader(head.hash(), head.height() + 1, 0);
-            chain.await(() -> network.height() > head.height(), "the next block is decided");
-            CertifiedBlock next = network.highest().block(head.height() + 1).orElseThrow();
-            if (chain.isVoter(lost) && next.certificate().round() == 0) {
-                idleLeaders.add(leader);
-            }
+            long height = network.height() + 1;
+            Member leader = firstLeader(network, height);
+            chain.await(() -> network.height() >= height, "the next block is decided");
+            CertifiedBlock next = network.highest().block(height).orElseThrow();
+            boolean heldBack = chain.isVoter(lost) && next.certificate().round() == 0;
             simulation.require(
-                    idleLeaders.size() < 2 && network.now().isBefore(deadline),
+                    (!heldBack || early.contains(leader)) && network.now().isBefore(deadline),
                     "leaders do not propose to unseat " + lost);
         }
+    }
+
+    private static Member firstLeader(VirtualNetwork network, long height) {
+        Hash below = network.highest().block(height - 1).orElseThrow().block().hash();
+        return network.members().leader(below, height, 0);
     }
 
     /** Of four voters one equivocates and one is cut off for hours. With three seats, the liar could fork the chain. */
