@@ -16,10 +16,10 @@ final class MoneyMeasures {
     static final Measure FINALITY_SPREAD =
             new Measure("finality at 100 a second, 99 % over median", TIMES, atMost(4));
     static final Measure OVERLOAD_FINAL =
-            new Measure("finality when offered twice as many, 99 %", "ms", atMost(2_000));
+            new Measure("finality at the client then, 99 %", "ms", atMost(2_000));
     static final Measure OVERLOAD_BUSY =
             new Measure("time to BUSY then, 99 %", "ms", atMost(2_000));
-    static final Measure OVERLOAD_REFUSED = new Measure("payments answered BUSY then", "%", none());
+    static final Measure OVERLOAD_REFUSED = new Measure("answered BUSY when offered twice as many", "%", none());
     static final Measure OVERLOAD_MISSED_SLOTS = new Measure("slots missed then", "", atMost(0));
     static final Measure CHECKS =
             new Measure("signature checks of a node, of one core", "%", none());
@@ -35,7 +35,7 @@ final class MoneyMeasures {
     static final Measure DOUBLE_SPENT = new Measure("double spends that succeeded", "", atMost(0));
     static final Measure MISSED_SLOTS = new Measure("slots missed under load", "", atMost(0));
     static final Measure MEMORY =
-            new Measure("resident memory of a node under load", "MB", atMost(300));
+            new Measure("resident memory of a node after the load", "MB", atMost(300));
     static final Measure MEMORY_AFTER_LOAD =
             new Measure("resident memory of a node a minute after the load", "MB", atMost(160));
     static final Measure MEMORY_WITH_COINS =

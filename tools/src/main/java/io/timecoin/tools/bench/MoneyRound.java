@@ -107,12 +107,12 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             throws IOException, InterruptedException {
         NodeFigures before = NodeFigures.read(funds.nodes());
         SignedLoad.Overload answers = load.offer(rate, OVERLOAD_TIME);
-        samples.add(MoneyMeasures.OVERLOAD_FINAL, Samples.percentile(answers.finalMillis(), 99));
-        samples.add(MoneyMeasures.OVERLOAD_BUSY, Samples.percentile(answers.busyMillis(), 99));
         int refused = answers.busyMillis().size();
         percent(
                 MoneyMeasures.OVERLOAD_REFUSED,
                 (double) refused / (refused + answers.finalMillis().size()));
+        samples.add(MoneyMeasures.OVERLOAD_FINAL, Samples.percentile(answers.finalMillis(), 99));
+        samples.add(MoneyMeasures.OVERLOAD_BUSY, Samples.percentile(answers.busyMillis(), 99));
         samples.add(
                 MoneyMeasures.OVERLOAD_MISSED_SLOTS,
                 NodeFigures.read(funds.nodes()).growthSince(before, MISSED));

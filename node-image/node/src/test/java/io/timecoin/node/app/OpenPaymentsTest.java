@@ -77,7 +77,7 @@ class OpenPaymentsTest {
             assertThat(open.enter(payment(-999), AT_ONCE)).isFalse();
         }
 
-        // The clock stands still, so a call that waited would never return.
+        // The clock does not advance, so a call that waited would never return.
         assertThat(open.enter(payment(-999), patience)).isFalse();
 
         burst.forEach(Thread::interrupt);
