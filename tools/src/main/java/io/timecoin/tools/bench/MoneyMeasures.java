@@ -19,7 +19,8 @@ final class MoneyMeasures {
             new Measure("finality at the client then, 99 %", "ms", atMost(2_000));
     static final Measure OVERLOAD_BUSY =
             new Measure("time to BUSY then, 99 %", "ms", atMost(2_000));
-    static final Measure OVERLOAD_REFUSED = new Measure("answered BUSY when offered twice as many", "%", none());
+    static final Measure OVERLOAD_REFUSED =
+            new Measure("answered BUSY when offered twice as many", "%", none());
     static final Measure OVERLOAD_MISSED_SLOTS = new Measure("slots missed then", "", atMost(0));
     static final Measure CHECKS =
             new Measure("signature checks of a node, of one core", "%", none());
