@@ -113,11 +113,12 @@ public final class HeightConsensus {
     /** Where the height stands, for operators. */
     public ConsensusView view() {
         int round = rounds.round();
-        return new ConsensusView(
-                context.height(),
-                round,
-                decided.isPresent() ? ConsensusStep.COMMIT : rounds.step(),
-                context.leader(round));
+        return new ConsensusView(context.height(), round, currentStep(), context.leader(round));
+    }
+
+    /** The step of {@link #view}, without the cost of finding the leader. */
+    public ConsensusStep currentStep() {
+        return decided.isPresent() ? ConsensusStep.COMMIT : rounds.step();
     }
 
     /** A block that this node could give to one that asks for it: proposed here, or voted for by a quorum. */

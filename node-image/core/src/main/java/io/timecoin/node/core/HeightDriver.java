@@ -124,8 +124,11 @@ final class HeightDriver {
 
     /** Does not wait for the proposals of leaders that are absent. */
     void skipAbsentLeaders(Predicate<PublicKey> isAbsent) {
+        if (deciding.isEmpty() || deciding.get().currentStep() != ConsensusStep.PROPOSE) {
+            return;
+        }
         Optional<ConsensusView> before = view();
-        before.filter(now -> now.step() == ConsensusStep.PROPOSE && isAbsent.test(now.leader()))
+        before.filter(now -> isAbsent.test(now.leader()))
                 .ifPresent(now -> {
                     feed(new ConsensusEvent.LeaderAbsent(now.round()));
                     if (!view().equals(before)) {

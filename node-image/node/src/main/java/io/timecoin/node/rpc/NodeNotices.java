@@ -58,6 +58,21 @@ public record NodeNotices(
 
     /** Called by the owner thread with each change of a transaction or an output. */
     public void publish(FinalityNotice notice) {
+        if (feed.isWanted(topicOf(notice))) {
+            tell(notice);
+        }
+    }
+
+    private static Topic topicOf(FinalityNotice notice) {
+        return switch (notice) {
+            case FinalityNotice.OutputChanged _ -> Topic.UTXOS;
+            case FinalityNotice.Finalized _ -> Topic.FINALITY;
+            case FinalityNotice.Accepted _, FinalityNotice.Dropped _, FinalityNotice.Confirmed _ ->
+                    Topic.TRANSACTIONS;
+        };
+    }
+
+    private void tell(FinalityNotice notice) {
         switch (notice) {
             case FinalityNotice.Accepted(Transaction accepted) ->
                     transaction(

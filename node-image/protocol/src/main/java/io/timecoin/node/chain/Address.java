@@ -4,6 +4,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,7 @@ public record Address(NetworkType network, Bytes payload) {
     private static final String PREFIX = "TIME";
     private static final int PAYLOAD_BYTES = 20;
     private static final int CHECKSUM_BYTES = 4;
+    private static final List<NetworkType> NETWORKS = List.of(NetworkType.values());
 
     /** Characters of the longest address; shorter ones of 37 are rare. */
     public static final int MAX_LENGTH = 38;
@@ -68,8 +70,9 @@ public record Address(NetworkType network, Bytes payload) {
     }
 
     private static NetworkType network(String text) {
-        for (NetworkType network : NetworkType.values()) {
-            if (text.startsWith(PREFIX + network.addressDigit())) {
+        for (NetworkType network : NETWORKS) {
+            if (text.length() > PREFIX.length()
+                    && text.charAt(PREFIX.length()) == network.addressDigit()) {
                 return network;
             }
         }

@@ -1,44 +1,55 @@
 package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
-import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** Base 58 with Bitcoin's alphabet: a number, after one {@code 1} for each leading zero byte. */
 final class Base58 {
     private static final String ALPHABET =
             "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
-    private static final long BASE = ALPHABET.length();
+    private static final int BASE = ALPHABET.length();
     private static final char ZERO = ALPHABET.charAt(0);
 
-    /** Digits that fit into a long: large numbers are slow, and addresses are read for each payment. */
-    private static final int GROUP = 10;
+    /**
+     * Digits that are converted at once: with a byte, their value still fits into an int. Addresses are read and written for
+     * each payment, and {@code BigInteger} takes several times as long.
+     */
+    private static final int GROUP = 3;
 
-    private static final BigInteger GROUP_BASE = BigInteger.valueOf(BASE).pow(GROUP);
+    private static final int GROUP_BASE = BASE * BASE * BASE;
+
+    /** The value of each ASCII character, -1 for those outside of the alphabet. */
+    private static final int[] DIGITS = IntStream.range(0, 128).map(ALPHABET::indexOf).toArray();
 
     private Base58() {}
 
     static String encode(Bytes bytes) {
-        StringBuilder reversed = new StringBuilder();
-        BigInteger rest = new BigInteger(1, bytes.toArray());
-        while (rest.signum() > 0) {
-            BigInteger[] parts = rest.divideAndRemainder(GROUP_BASE);
-            rest = parts[0];
-            addDigits(parts[1].longValue(), rest.signum() > 0 ? GROUP : 0, reversed);
+        // The least significant group comes first, and each holds more than two bytes.
+        int[] groups = new int[bytes.length() / 2 + 1];
+        int used = 0;
+        for (int i = 0; i < bytes.length(); i++) {
+            int carry = Byte.toUnsignedInt(bytes.get(i));
+            for (int at = 0; at < used || carry > 0; at++) {
+                int value = (groups[at] << Byte.SIZE) + carry;
+                carry = value / GROUP_BASE;
+                groups[at] = value - carry * GROUP_BASE;
+                used = Math.max(used, at + 1);
+            }
+        }
+        char[] text = new char[used * GROUP + bytes.length()];
+        int start = text.length;
+        for (int at = 0; at < used; at++) {
+            int rest = groups[at];
+            for (int i = 0; i < GROUP && (rest > 0 || at < used - 1); i++) {
+                text[--start] = ALPHABET.charAt(rest % BASE);
+                rest /= BASE;
+            }
         }
         for (int i = 0; i < bytes.length() && bytes.get(i) == 0; i++) {
-            reversed.append(ZERO);
+            text[--start] = ZERO;
         }
-        return reversed.reverse().toString();
-    }
-
-    /** Adds the digits of a number from the last one on, and zeros up to the least number of digits. */
-    private static void addDigits(long number, int least, StringBuilder reversed) {
-        int digits = 0;
-        for (long rest = number; rest > 0 || digits < least; rest /= BASE) {
-            reversed.append(ALPHABET.charAt((int) (rest % BASE)));
-            digits++;
-        }
+        return new String(text, start, text.length - start);
     }
 
     /**
@@ -47,38 +58,35 @@ final class Base58 {
      * @throws IllegalArgumentException for a character outside of the alphabet
      */
     static Bytes decode(String text) {
-        BigInteger number = BigInteger.ZERO;
-        for (int start = 0; start < text.length(); start += GROUP) {
-            int end = Math.min(start + GROUP, text.length());
-            long group = 0;
-            long scale = 1;
-            for (int i = start; i < end; i++) {
-                group = group * BASE + digit(text.charAt(i));
+        // Big-endian, from the start to the end of the array. A digit is less than a byte.
+        byte[] number = new byte[text.length()];
+        int start = number.length;
+        for (int first = 0; first < text.length(); first += GROUP) {
+            int carry = 0;
+            int scale = 1;
+            for (int i = first; i < Math.min(first + GROUP, text.length()); i++) {
+                carry = carry * BASE + digit(text.charAt(i));
                 scale *= BASE;
             }
-            number = number.multiply(BigInteger.valueOf(scale)).add(BigInteger.valueOf(group));
+            for (int at = number.length - 1; at >= start || carry > 0; at--) {
+                carry += Byte.toUnsignedInt(number[at]) * scale;
+                number[at] = (byte) carry;
+                carry >>>= Byte.SIZE;
+                start = Math.min(start, at);
+            }
         }
         int zeros = 0;
         while (zeros < text.length() && text.charAt(zeros) == ZERO) {
             zeros++;
         }
-        byte[] magnitude = magnitude(number);
-        byte[] bytes = new byte[zeros + magnitude.length];
-        System.arraycopy(magnitude, 0, bytes, zeros, magnitude.length);
-        return Bytes.of(bytes);
+        return Bytes.of(Arrays.copyOfRange(number, start - zeros, number.length));
     }
 
     private static int digit(char character) {
-        int digit = ALPHABET.indexOf(character);
+        int digit = character < DIGITS.length ? DIGITS[character] : -1;
         if (digit < 0) {
             throw new IllegalArgumentException("'" + character + "' is no digit of base 58");
         }
         return digit;
-    }
-
-    /** The number's bytes without leading zeros: none for zero. */
-    private static byte[] magnitude(BigInteger number) {
-        byte[] bytes = number.toByteArray();
-        return bytes[0] == 0 ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes;
     }
 }

@@ -2,6 +2,8 @@ package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * The binary form of the chain's types: what hashes cover, sizes count and stores hold (protocol.md, Types).
@@ -36,11 +38,15 @@ public final class Bincode {
 
     /** Length in bytes of a transaction's binary form, without making it. */
     public static long size(Transaction transaction) {
+        return transaction.size();
+    }
+
+    static long size(List<TxInput> inputs, List<TxOutput> outputs) {
         long size = LEAST_TRANSACTION_BYTES;
-        for (TxInput input : transaction.inputs()) {
+        for (TxInput input : inputs) {
             size += LEAST_INPUT_BYTES + input.scriptSig().length();
         }
-        for (TxOutput output : transaction.outputs()) {
+        for (TxOutput output : outputs) {
             size += LEAST_OUTPUT_BYTES + output.scriptPubkey().length();
         }
         return size;
@@ -123,18 +129,25 @@ public final class Bincode {
     }
 
     private static BincodeWriter write(BincodeWriter out, Transaction transaction) {
-        return out.u32(transaction.version())
-                .list(
-                        transaction.inputs(),
-                        input ->
-                                write(out, input.previousOutput())
-                                        .bytes(input.scriptSig())
-                                        .u32(input.sequence()))
-                .list(
-                        transaction.outputs(),
-                        output -> out.u64(output.value()).bytes(output.scriptPubkey()))
-                .u32(transaction.lockTime())
-                .u64(transaction.timestamp());
+        return write(out, transaction, TxInput::scriptSig);
+    }
+
+    /** The transaction with empty scripts in its inputs. */
+    static BincodeWriter writeUnsigned(BincodeWriter out, Transaction transaction) {
+        return write(out, transaction, _ -> Bytes.EMPTY);
+    }
+
+    private static BincodeWriter write(
+            BincodeWriter out, Transaction transaction, Function<TxInput, Bytes> script) {
+        out.u32(transaction.version()).u64(transaction.inputs().size());
+        for (TxInput input : transaction.inputs()) {
+            write(out, input.previousOutput()).bytes(script.apply(input)).u32(input.sequence());
+        }
+        out.u64(transaction.outputs().size());
+        for (TxOutput output : transaction.outputs()) {
+            out.u64(output.value()).bytes(output.scriptPubkey());
+        }
+        return out.u32(transaction.lockTime()).u64(transaction.timestamp());
     }
 
     private static Transaction readTransaction(BincodeReader in) {

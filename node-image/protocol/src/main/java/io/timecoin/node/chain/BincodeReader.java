@@ -2,8 +2,6 @@ package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,27 +12,28 @@ import java.util.function.Supplier;
  * BincodeException}.
  */
 public final class BincodeReader {
-    private final ByteBuffer in;
+    private final Bytes image;
+    private int position;
 
     public BincodeReader(Bytes image) {
-        in = ByteBuffer.wrap(image.toArray()).order(ByteOrder.LITTLE_ENDIAN);
+        this.image = image;
     }
 
     /** From 0 to 255. */
     public int u8() {
-        return Byte.toUnsignedInt(need(1).get());
+        return (int) littleEndian(1);
     }
 
     public int u32() {
-        return need(Integer.BYTES).getInt();
+        return (int) littleEndian(Integer.BYTES);
     }
 
     public long u64() {
-        return need(Long.BYTES).getLong();
+        return littleEndian(Long.BYTES);
     }
 
     public boolean bool() {
-        byte value = need(1).get();
+        byte value = image.get(take(1));
         if (value != 0 && value != 1) {
             throw malformed("a truth value is 0 or 1, not " + value);
         }
@@ -43,10 +42,8 @@ public final class BincodeReader {
 
     /** So many bytes, which stand without their length. */
     public Bytes raw(int length) {
-        need(length);
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return Bytes.of(bytes);
+        int start = take(length);
+        return image.slice(start, start + length);
     }
 
     public Hash hash() {
@@ -62,7 +59,7 @@ public final class BincodeReader {
         String text = bytes.toUtf8();
         // What is no UTF-8 has become another character.
         if (!Bytes.utf8(text).equals(bytes)) {
-            throw new BincodeException("a text before byte " + in.position() + " is not UTF-8");
+            throw new BincodeException("a text before byte " + position + " is not UTF-8");
         }
         return text;
     }
@@ -83,33 +80,48 @@ public final class BincodeReader {
 
     /** Whether bytes are left. */
     public boolean hasRemaining() {
-        return in.hasRemaining();
+        return remaining() > 0;
     }
 
     /** Refuses bytes after the last element. */
     public void end() {
-        if (in.hasRemaining()) {
-            throw malformed(in.remaining() + " bytes are left over");
+        if (hasRemaining()) {
+            throw malformed(remaining() + " bytes are left over");
         }
     }
 
     public BincodeException malformed(String problem) {
-        return new BincodeException("at byte " + in.position() + ": " + problem);
+        return new BincodeException("at byte " + position + ": " + problem);
     }
 
     private int count(int leastBytes) {
         long count = u64();
-        if (Long.compareUnsigned(count, in.remaining() / leastBytes) > 0) {
+        if (Long.compareUnsigned(count, remaining() / leastBytes) > 0) {
             throw malformed(
                     Long.toUnsignedString(count) + " elements do not fit into what is left");
         }
         return (int) count;
     }
 
-    private ByteBuffer need(int length) {
-        if (in.remaining() < length) {
-            throw malformed(length + " bytes are needed, " + in.remaining() + " are left");
+    private long littleEndian(int length) {
+        int start = take(length);
+        long value = 0;
+        for (int i = 0; i < length; i++) {
+            value |= Byte.toUnsignedLong(image.get(start + i)) << (Byte.SIZE * i);
         }
-        return in;
+        return value;
+    }
+
+    /** Moves on by so many bytes, and returns where they start. */
+    private int take(int length) {
+        if (remaining() < length) {
+            throw malformed(length + " bytes are needed, " + remaining() + " are left");
+        }
+        position += length;
+        return position - length;
+    }
+
+    private int remaining() {
+        return image.length() - position;
     }
 }

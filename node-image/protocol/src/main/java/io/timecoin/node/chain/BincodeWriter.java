@@ -1,8 +1,7 @@
 package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -11,45 +10,48 @@ public final class BincodeWriter {
     /** Bytes; most of what is written is an output, a header or a transaction, and fits. */
     private static final int USUAL_SIZE = 256;
 
-    private ByteBuffer out = buffer(USUAL_SIZE);
+    private byte[] out = new byte[USUAL_SIZE];
+    private int length;
 
-    private static ByteBuffer buffer(int size) {
-        return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+    /** Makes room for so many bytes more, and returns where they go. */
+    private int append(int bytes) {
+        int start = length;
+        length = Math.addExact(start, bytes);
+        if (length > out.length) {
+            out = Arrays.copyOf(out, Math.max(length, 2 * out.length));
+        }
+        return start;
     }
 
-    /** The buffer, with room for so many bytes more. */
-    private ByteBuffer room(int bytes) {
-        if (out.remaining() < bytes) {
-            int needed = Math.addExact(out.position(), bytes);
-            out = buffer(Math.max(needed, 2 * out.capacity())).put(out.flip());
+    private BincodeWriter littleEndian(long value, int bytes) {
+        int start = append(bytes);
+        for (int i = 0; i < bytes; i++) {
+            out[start + i] = (byte) (value >>> (Byte.SIZE * i));
         }
-        return out;
+        return this;
     }
 
     /** The lowest eight bits. */
     public BincodeWriter u8(int value) {
-        room(1).put((byte) value);
-        return this;
+        return littleEndian(value, 1);
     }
 
     public BincodeWriter u32(int value) {
-        room(Integer.BYTES).putInt(value);
-        return this;
+        return littleEndian(value, Integer.BYTES);
     }
 
     public BincodeWriter u64(long value) {
-        room(Long.BYTES).putLong(value);
-        return this;
+        return littleEndian(value, Long.BYTES);
     }
 
     public BincodeWriter bool(boolean value) {
-        room(1).put((byte) (value ? 1 : 0));
-        return this;
+        return u8(value ? 1 : 0);
     }
 
     /** Bytes of a known number, without length. */
     public BincodeWriter raw(Bytes bytes) {
-        bytes.addTo(room(bytes.length()));
+        int start = append(bytes.length());
+        bytes.copyTo(out, start);
         return this;
     }
 
@@ -69,6 +71,6 @@ public final class BincodeWriter {
     }
 
     public Bytes toBytes() {
-        return Bytes.of(out.duplicate().flip());
+        return Bytes.first(length, out);
     }
 }

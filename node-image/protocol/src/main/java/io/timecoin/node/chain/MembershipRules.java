@@ -1,5 +1,6 @@
 package io.timecoin.node.chain;
 
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -20,15 +21,24 @@ record MembershipRules(NetworkType network, AdmissionRule admission) {
 
     /** Whether each record of the transaction is signed by the masternode that it is about. */
     boolean areSigned(Transaction transaction, Hash chainId, SignatureVerifier verifier) {
-        return transaction.outputs().stream()
-                .flatMap(output -> MembershipRecord.parse(output.scriptPubkey(), network).stream())
-                .allMatch(record ->
-                        verifier.isTrustworthy(record.key())
-                                && verifier.verify(
-                                        record.key(),
-                                        record.signedBytes(
-                                                chainId, transaction.spends().getFirst()),
-                                        record.proof()));
+        for (TxOutput output : transaction.outputs()) {
+            Optional<MembershipRecord> parsed =
+                    MembershipRecord.parse(output.scriptPubkey(), network);
+            if (parsed.isPresent() && !isSigned(parsed.get(), transaction, chainId, verifier)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isSigned(
+            MembershipRecord record,
+            Transaction transaction,
+            Hash chainId,
+            SignatureVerifier verifier) {
+        Bytes signed = record.signedBytes(chainId, transaction.spends().getFirst());
+        return verifier.isTrustworthy(record.key())
+                && verifier.verify(record.key(), signed, record.proof());
     }
 
     private Optional<String> faultOf(MembershipRecord record, long value) {

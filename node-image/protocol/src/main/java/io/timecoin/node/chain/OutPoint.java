@@ -22,6 +22,17 @@ public record OutPoint(Hash txid, int vout) implements Comparable<OutPoint> {
         return new OutPoint(Hash.fromHex(parts[0]), Integer.parseUnsignedInt(parts[1]));
     }
 
+    /** As generated, which takes several times as long under the node's compiler. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof OutPoint that && vout == that.vout && txid.equals(that.txid);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * txid.hashCode() + vout;
+    }
+
     @Override
     public int compareTo(OutPoint other) {
         int byTransaction = txid.compareTo(other.txid);

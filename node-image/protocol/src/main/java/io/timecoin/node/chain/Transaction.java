@@ -19,6 +19,7 @@ public final class Transaction {
     private final int lockTime;
     private final long timestamp;
     private final List<OutPoint> spends;
+    private final long size;
 
     /** Nothing until somebody asks for it; two threads that ask at once find the same. */
     private Optional<Hash> txid = Optional.empty();
@@ -41,7 +42,12 @@ public final class Transaction {
         this.outputs = List.copyOf(outputs);
         this.lockTime = lockTime;
         this.timestamp = timestamp;
-        this.spends = this.inputs.stream().map(TxInput::previousOutput).toList();
+        OutPoint[] spent = new OutPoint[this.inputs.size()];
+        for (int i = 0; i < spent.length; i++) {
+            spent[i] = this.inputs.get(i).previousOutput();
+        }
+        this.spends = List.of(spent);
+        this.size = Bincode.size(this.inputs, this.outputs);
     }
 
     public int version() {
@@ -68,6 +74,11 @@ public final class Transaction {
     /** The outputs that it spends, in the order of its inputs. */
     public List<OutPoint> spends() {
         return spends;
+    }
+
+    /** Bytes of its binary form. */
+    long size() {
+        return size;
     }
 
     /** The transaction's identity: SHA-256 over its whole binary form (protocol.md, Types). Computed once. */

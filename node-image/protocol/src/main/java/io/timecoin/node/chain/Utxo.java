@@ -2,8 +2,8 @@ package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * An output that may be spent (protocol.md, Types).
@@ -23,9 +23,12 @@ public record Utxo(OutPoint outpoint, long value, Bytes scriptPubkey, String add
         Hash txid = transaction.txid();
         List<TxOutput> outputs = transaction.outputs();
         boolean isCoinbase = transaction.inputs().isEmpty();
-        return IntStream.range(0, outputs.size())
-                .filter(vout -> !(isCoinbase && BlockTerms.isCommitment(outputs.get(vout))))
-                .mapToObj(vout -> of(new OutPoint(txid, vout), outputs.get(vout)))
-                .toList();
+        List<Utxo> created = new ArrayList<>(outputs.size());
+        for (int vout = 0; vout < outputs.size(); vout++) {
+            if (!(isCoinbase && BlockTerms.isCommitment(outputs.get(vout)))) {
+                created.add(of(new OutPoint(txid, vout), outputs.get(vout)));
+            }
+        }
+        return List.copyOf(created);
     }
 }

@@ -37,6 +37,11 @@ public final class Bytes implements Comparable<Bytes> {
         return new Bytes(bytes.clone());
     }
 
+    /** Copies the first bytes of an array. */
+    public static Bytes first(int length, byte[] bytes) {
+        return new Bytes(Arrays.copyOf(bytes, length));
+    }
+
     /** Copies what a buffer has left. */
     public static Bytes of(ByteBuffer rest) {
         byte[] bytes = new byte[rest.remaining()];
@@ -107,6 +112,11 @@ public final class Bytes implements Comparable<Bytes> {
     /** Puts these bytes where the buffer stands, which has room for them. */
     public void addTo(ByteBuffer buffer) {
         buffer.put(content);
+    }
+
+    /** Copies these bytes into an array, which has room for them from the index on. */
+    public void copyTo(byte[] target, int index) {
+        System.arraycopy(content, 0, target, index, content.length);
     }
 
     /** Hands these bytes to a digest, without a copy. */

@@ -30,6 +30,12 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
         return bytes.head();
     }
 
+    /** As generated, which takes several times as long under the node's compiler. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Hash that && bytes.equals(that.bytes);
+    }
+
     @Override
     public int compareTo(Hash other) {
         return bytes.compareTo(other.bytes);

@@ -29,11 +29,14 @@ public final class KeyStream {
     /** The part of it that is the stream. */
     private final LongBuffer words;
 
+    private final long[] stream;
+
     private Optional<Hash> key = Optional.empty();
 
     /** @param length of every stream, in bytes: a multiple of 8 */
     public KeyStream(int length) {
         zeros = new byte[length];
+        stream = new long[length / Long.BYTES];
         encrypted = new byte[length + TAG_BYTES];
         words = ByteBuffer.wrap(encrypted, 0, length).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
         try {
@@ -43,14 +46,13 @@ public final class KeyStream {
         }
     }
 
-    /** The stream of a key, always the same: eight bytes in each word, little-endian. */
+    /** The stream of a key, always the same: eight bytes in each word, little-endian. The next call overwrites it. */
     public long[] of(Hash next) {
         // A cipher refuses to encrypt twice in a row with one key and nonce.
         if (key.filter(next::equals).isEmpty()) {
             encryptZeros(next);
             key = Optional.of(next);
         }
-        long[] stream = new long[words.capacity()];
         words.get(0, stream);
         return stream;
     }

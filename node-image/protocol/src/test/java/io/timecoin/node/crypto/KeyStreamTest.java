@@ -25,7 +25,7 @@ class KeyStreamTest {
 
     @Test
     void aKeyHasTheSameStreamAgain() {
-        long[] first = stream.of(Hash.ZERO);
+        long[] first = stream.of(Hash.ZERO).clone();
 
         assertThat(stream.of(Hash.ZERO)).isEqualTo(first);
         assertThat(stream.of(OTHER)).isNotEqualTo(first);

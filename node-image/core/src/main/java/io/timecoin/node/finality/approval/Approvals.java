@@ -1,11 +1,13 @@
 package io.timecoin.node.finality.approval;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.handover.LockHandover;
 import io.timecoin.node.finality.pool.Locks;
 import io.timecoin.node.finality.pool.PendingState;
@@ -178,11 +180,13 @@ public final class Approvals {
     }
 
     private boolean mayLock(PendingTransaction pending) {
-        return pending.transaction().spends().stream()
-                .allMatch(spend ->
-                        locks.find(spend)
-                                .filter(lock -> !lock.txid().equals(pending.txid()))
-                                .isEmpty());
+        for (OutPoint spend : pending.transaction().spends()) {
+            Optional<OutputLock> lock = locks.find(spend);
+            if (lock.isPresent() && !lock.get().txid().equals(pending.txid())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void lock(PendingTransaction pending) {

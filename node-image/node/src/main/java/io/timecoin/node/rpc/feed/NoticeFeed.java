@@ -32,6 +32,16 @@ public final class NoticeFeed {
         }
     }
 
+    /** Whether anybody has subscribed to the topic. */
+    public boolean isWanted(Topic topic) {
+        for (Subscription subscription : subscriptions) {
+            if (subscription.topic() == topic) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void add(Subscription subscription) {
         subscriptions.add(subscription);
     }
