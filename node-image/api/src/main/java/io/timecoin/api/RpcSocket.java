@@ -1,10 +1,13 @@
 package io.timecoin.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -86,21 +89,48 @@ public final class RpcSocket implements AutoCloseable {
 
     /** Calls without waiting; the result fails with an {@link RpcException}. */
     public <T> CompletableFuture<T> send(Call<T> call) {
-        return send(call.method(), call.parameters().toArray())
-                .thenCompose(result -> {
-                    try {
-                        return CompletableFuture.completedFuture(call.read(result));
-                    } catch (RpcException e) {
-                        return CompletableFuture.failedFuture(e);
-                    }
-                });
+        return read(call, send(call.method(), call.parameters().toArray()));
     }
 
     /** As {@link #send(Call)}, for a method that is named at run time. */
     public CompletableFuture<JsonNode> send(String method, Object... parameters) {
         long id = ids.incrementAndGet();
         CompletableFuture<JsonNode> answer = listener.expect(id);
-        String text = RpcJson.request(id, method, List.of(parameters)).toString();
+        write(RpcJson.request(id, method, List.of(parameters)));
+        return answer;
+    }
+
+    /**
+     * Sends 1 to 100 calls as one batch, without waiting. The node makes them in order, and each succeeds or fails by itself.
+     * Payments cost it less this way. If it refuses the batch as a whole, the socket counts as lost.
+     */
+    public <T> List<CompletableFuture<T>> sendAll(List<Call<T>> calls) {
+        ArrayNode batch = JsonNodeFactory.instance.arrayNode();
+        List<CompletableFuture<T>> results = new ArrayList<>();
+        for (Call<T> call : calls) {
+            long id = ids.incrementAndGet();
+            results.add(read(call, listener.expect(id)));
+            batch.add(RpcJson.request(id, call.method(), call.parameters()));
+        }
+        write(batch);
+        return List.copyOf(results);
+    }
+
+    private static <T> CompletableFuture<T> read(Call<T> call, CompletableFuture<JsonNode> answer) {
+        return answer.thenCompose(result -> {
+            try {
+                return CompletableFuture.completedFuture(call.read(result));
+            } catch (RpcException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        });
+    }
+
+    private void write(JsonNode message) {
+        if (listener.gone) {
+            return;
+        }
+        String text = message.toString();
         writing.lock();
         try {
             socket.sendText(text, true).join();
@@ -109,7 +139,6 @@ public final class RpcSocket implements AutoCloseable {
         } finally {
             writing.unlock();
         }
-        return answer;
     }
 
     @Override
@@ -160,10 +189,20 @@ public final class RpcSocket implements AutoCloseable {
                 lost(e);
                 return;
             }
-            if (!answer.has("id")) {
+            if (answer.isArray()) {
+                answer.forEach(this::answered);
+            } else if (!answer.has("id")) {
                 notices.accept(answer.path("params"));
-                return;
+            } else if (answer.path("id").isNull()) {
+                // Nothing tells which calls the node has refused.
+                lost(RpcException.of(answer.path("error")));
+            } else {
+                answered(answer);
             }
+        }
+
+        private void answered(JsonNode answer) {
+
             CompletableFuture<JsonNode> expected = waiting.remove(answer.path("id").asLong());
             if (expected == null) {
                 return;

@@ -34,6 +34,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
     private static final Duration REST = Duration.ofMinutes(1);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
     private static final String MISSED = "time_node_slots_missed_total";
+    private static final String FINALIZED = "time_node_transactions_total{fate=\"finalized\"}";
     private static final LoadPlan STEADY = new LoadPlan(100, 20, DOUBLE_SPENDS, GRACE);
     private static final LoadPlan BURST = new LoadPlan(10_000, 1, 0, GRACE);
 
@@ -78,7 +79,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             double capacity = sustain(funds, load);
             apart.machine().terminal().say("offering twice as much");
             overload(funds, load, 2 * capacity);
-            samples.add(MoneyMeasures.LOST, inNoBlock(load.finalized(), blocks, node));
+            samples.add(MoneyMeasures.LOST, inNoBlock(load.accepted(), blocks, node));
         }
     }
 
@@ -86,9 +87,10 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             throws IOException, InterruptedException {
         NodeFigures before = NodeFigures.read(funds.nodes());
         Duration ownBefore = ProcessFigures.processorTime(ProcessHandle.current());
-        double rate = load.saturate(SUSTAINED);
+        load.saturate(SUSTAINED);
         Duration own = ProcessFigures.processorTime(ProcessHandle.current()).minus(ownBefore);
         NodeFigures after = NodeFigures.read(funds.nodes());
+        double rate = after.rateSince(before, FINALIZED);
         samples.add(MoneyMeasures.SUSTAINED, rate);
         double checks = after.rateSince(before, "time_node_signature_check_seconds_sum");
         double steps = after.rateSince(before, "time_node_step_seconds_sum");
@@ -104,7 +106,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
     }
 
     private void overload(LocalFunds funds, SignedLoad load, double rate)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, RpcException {
         NodeFigures before = NodeFigures.read(funds.nodes());
         SignedLoad.Overload answers = load.offer(rate, OVERLOAD_TIME);
         int refused = answers.busyMillis().size();

@@ -15,33 +15,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Sends {@link SignedPayments} to all nodes in turn, and hears of their finality from the first one. What a node refuses as
- * busy is sent again later.
- */
+/** Sends {@link SignedPayments} in batches to all nodes in turn. What a node refuses as busy is sent again later. */
 final class SignedLoad implements AutoCloseable {
-    /** Payments under way at once for each node while the capacity is measured. */
-    private static final int WINDOW = 128;
+    /** Payments in one JSON-RPC batch. */
+    private static final int BATCH = 32;
 
     /** A client waits so long after {@code BUSY}. */
-    private static final Duration BACK_OFF = Duration.ofMillis(500);
+    private static final Duration BACK_OFF = Duration.ofMillis(100);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final List<RpcSocket> sockets = new ArrayList<>();
     private final Queue<SignedPayments.Signed> unsent;
-    private final Map<Hash, CompletableFuture<Boolean>> underWay = new ConcurrentHashMap<>();
-    private final Set<Hash> finalized = ConcurrentHashMap.newKeySet();
+    private final Set<Hash> accepted = ConcurrentHashMap.newKeySet();
+    private final Map<Hash, Runnable> whenFinal = new ConcurrentHashMap<>();
     private volatile Optional<Throwable> lastFailure = Optional.empty();
-    private int turn;
 
     /**
      * How a network answered more payments than it can take.
@@ -52,112 +54,130 @@ final class SignedLoad implements AutoCloseable {
     record Overload(List<Double> finalMillis, List<Double> busyMillis) {}
 
     SignedLoad(List<SignedPayments.Signed> payments) {
-        this.unsent = new ConcurrentLinkedQueue<>(payments);
+        this.unsent = new LinkedBlockingQueue<>(payments);
     }
 
     void connect(Funds funds) throws RpcException, InterruptedException {
         for (Supplier<NodeAccess> node : funds.access()) {
             sockets.add(RpcSocket.open(node.get(), this::noticed));
         }
-        sockets.getFirst().call(Calls.subscribeToFinality(List.of()));
     }
 
     private void noticed(JsonNode notice) {
         Hash txid = Hash.fromHex(notice.at("/event/txid").asText());
-        Optional.ofNullable(underWay.remove(txid))
-                .ifPresent(outcome -> {
-                    finalized.add(txid);
-                    outcome.complete(true);
-                });
+        Optional.ofNullable(whenFinal.remove(txid)).ifPresent(Runnable::run);
     }
 
-    /** Makes so many payments final as fast as the network takes them, and returns how many that were a second. */
-    double saturate(int payments) throws InterruptedException {
-        int window = WINDOW * sockets.size();
-        Semaphore room = new Semaphore(window);
+    /**
+     * Sends each node its next batch when it has answered the last one, until so many payments more are accepted. That keeps it
+     * busy: it answers when a payment enters its mempool, and keeps two batches open until they are final.
+     */
+    void saturate(int payments) throws InterruptedException {
+        int goal = accepted.size() + payments;
+        BlockingQueue<RpcSocket> idle = new LinkedBlockingQueue<>(sockets);
         Executor later =
                 CompletableFuture.delayedExecutor(BACK_OFF.toMillis(), TimeUnit.MILLISECONDS);
-        int before = finalized.size();
-        long start = System.nanoTime();
-        while (finalized.size() - before < payments) {
-            acquire(room, 1);
+        while (accepted.size() < goal) {
+            RpcSocket socket = next(idle);
             var _ =
-                    send().thenAccept(isFinal -> {
-                        if (isFinal) {
-                            room.release();
-                        } else {
-                            later.execute(room::release);
-                        }
-                    });
+                    send(socket, nextBatch(), () -> {})
+                            .whenComplete((_, failure) -> {
+                                if (failure == null) {
+                                    idle.add(socket);
+                                } else if (isBusy(failure)) {
+                                    later.execute(() -> idle.add(socket));
+                                }
+                            });
         }
-        acquire(room, window);
-        return (finalized.size() - before) / Samples.secondsSince(start);
+        for (int i = 0; i < sockets.size(); i++) {
+            next(idle);
+        }
     }
 
-    /** Sends at a steady rate whatever the answers are, for this time or until no payment is left. */
-    Overload offer(double rate, Duration time) throws InterruptedException {
+    private RpcSocket next(BlockingQueue<RpcSocket> idle) throws InterruptedException {
+        return Optional.ofNullable(idle.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .orElseThrow(this::stalled);
+    }
+
+    /** Sends at a steady rate whatever the answers are, for this time or until no payment is left. The first node tells of finality. */
+    Overload offer(double rate, Duration time) throws InterruptedException, RpcException {
+        sockets.getFirst().call(Calls.subscribeToFinality(List.of()));
         Queue<Double> finalMillis = new ConcurrentLinkedQueue<>();
         Queue<Double> busyMillis = new ConcurrentLinkedQueue<>();
         Semaphore answered = new Semaphore(0);
         long start = System.nanoTime();
         int sent = 0;
-        for (; sent < rate * time.toSeconds() && !unsent.isEmpty(); sent++) {
+        for (; sent < rate * time.toSeconds() && unsent.size() >= BATCH; sent += BATCH) {
             long due = start + (long) (sent / rate * Duration.ofSeconds(1).toNanos());
             TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-            var _ =
-                    send().thenAccept(isFinal -> {
-                        (isFinal ? finalMillis : busyMillis).add(1_000 * Samples.secondsSince(due));
+            Consumer<Queue<Double>> note =
+                    times -> {
+                        times.add(1_000 * Samples.secondsSince(due));
                         answered.release();
-                    });
+                    };
+            List<SignedPayments.Signed> batch = nextBatch();
+            batch.forEach(payment -> whenFinal.put(payment.txid(), () -> note.accept(finalMillis)));
+            var _ =
+                    send(
+                            sockets.get(sent / BATCH % sockets.size()),
+                            batch,
+                            () -> note.accept(busyMillis));
         }
-        acquire(answered, sent);
+        if (!answered.tryAcquire(sent, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            throw stalled();
+        }
         return new Overload(List.copyOf(finalMillis), List.copyOf(busyMillis));
     }
 
-    /** Completes with true when the payment is final, and with false when it is refused as busy. */
-    private CompletableFuture<Boolean> send() {
-        SignedPayments.Signed payment = unsent.remove();
-        CompletableFuture<Boolean> outcome = new CompletableFuture<>();
-        underWay.put(payment.txid(), outcome);
-        var _ =
-                sockets.get(turn++ % sockets.size())
-                        .send(payment.call())
-                        .whenComplete((_, failure) -> {
-                            if (failure != null) {
-                                refused(payment, failure);
-                            }
-                        });
-        return outcome;
+    private List<SignedPayments.Signed> nextBatch() {
+        return Stream.generate(unsent::remove).limit(BATCH).toList();
     }
 
-    private void refused(SignedPayments.Signed payment, Throwable failure) {
-        if (failure.getCause() instanceof RpcException refusal && refusal.reason().equals("BUSY")) {
-            Optional.ofNullable(underWay.remove(payment.txid()))
-                    .ifPresent(outcome -> {
-                        unsent.add(payment);
-                        outcome.complete(false);
-                    });
+    /** Completes when all are answered, and exceptionally if any is refused. */
+    private CompletableFuture<Void> send(
+            RpcSocket socket, List<SignedPayments.Signed> batch, Runnable busy) {
+        List<CompletableFuture<Hash>> answers =
+                socket.sendAll(batch.stream().map(SignedPayments.Signed::call).toList());
+        return CompletableFuture.allOf(
+                IntStream.range(0, batch.size())
+                        .mapToObj(i ->
+                                answers.get(i)
+                                        .whenComplete((_, failure) ->
+                                                answered(batch.get(i), failure, busy)))
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void answered(
+            SignedPayments.Signed payment, @Nullable Throwable failure, Runnable busy) {
+        if (failure == null) {
+            accepted.add(payment.txid());
+        } else if (isBusy(failure)) {
+            whenFinal.remove(payment.txid());
+            unsent.add(payment);
+            busy.run();
         } else {
             lastFailure = Optional.of(failure);
         }
     }
 
-    private void acquire(Semaphore permits, int count) throws InterruptedException {
-        if (!permits.tryAcquire(count, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-            throw CommandException.failed(
-                    "the benchmark ends: %d payments were neither final nor BUSY after %d s%s"
-                            .formatted(
-                                    underWay.size(),
-                                    TIMEOUT.toSeconds(),
-                                    lastFailure
-                                            .map(failure -> ": " + failure.getMessage())
-                                            .orElse("")));
-        }
+    private static boolean isBusy(Throwable failure) {
+        return failure.getCause() instanceof RpcException refusal
+                && refusal.reason().equals("BUSY");
     }
 
-    /** The payments that have become final. */
-    Set<Hash> finalized() {
-        return Set.copyOf(finalized);
+    private CommandException stalled() {
+        return CommandException.failed(
+                "the benchmark ends: payments were neither final nor BUSY after %d s%s"
+                        .formatted(
+                                TIMEOUT.toSeconds(),
+                                lastFailure
+                                        .map(failure -> ": " + failure.getMessage())
+                                        .orElse("")));
+    }
+
+    /** The payments that a node has accepted. */
+    Set<Hash> accepted() {
+        return Set.copyOf(accepted);
     }
 
     @Override

@@ -125,7 +125,10 @@ final class Node implements AutoCloseable {
         NoticeFeed feed = new NoticeFeed();
         RecoveryRequests recoveryRequests = new RecoveryRequests();
         Submissions submissions =
-                new Submissions(new OpenPayments(clock::nanoTime), runtime::finalized);
+                new Submissions(
+                        new OpenPayments(clock::nanoTime),
+                        gateway.inbox()::add,
+                        runtime::finalized);
         NodeMetrics metrics =
                 new NodeMetrics(registry, clock::now, setup.genesis().blockIntervalSeconds());
         metrics.showRebuild(store.rebuiltFor());
@@ -143,7 +146,10 @@ final class Node implements AutoCloseable {
                                         height -> core.block(height).map(CertifiedBlock::block)),
                                 submissions,
                                 recoveryRequests,
-                                new OldGarbage(System::gc, Runtime.getRuntime()::totalMemory)),
+                                new OldGarbage(
+                                        System::gc,
+                                        store::releaseMemory,
+                                        Runtime.getRuntime()::totalMemory)),
                         gateway.inbox(),
                         clock);
         gateway.inbox().add(new NodeEvent.Peers(new PeerEvent.PeersConfigured(setup.peers())));
@@ -171,7 +177,6 @@ final class Node implements AutoCloseable {
                         clock,
                         submissions,
                         recoveryRequests,
-                        signatures,
                         gateway.inbox());
         RpcServer rpc =
                 RpcServer.start(

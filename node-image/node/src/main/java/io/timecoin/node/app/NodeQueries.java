@@ -6,15 +6,12 @@ import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.NodeCore;
 import io.timecoin.node.core.NodeEvent;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.Finality;
-import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.heartbeat.HeartbeatView;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.recovery.RecoveryAnswer;
@@ -44,7 +41,6 @@ record NodeQueries(
         LoopClock clock,
         Submissions submissions,
         RecoveryRequests recoveryRequests,
-        SignatureVerifier signatures,
         Inbox inbox)
         implements NodeQuery {
     /** Shortest timeout of a wait for the owner thread; a tick takes milliseconds, a slow disk a few hundred. */
@@ -116,18 +112,8 @@ record NodeQueries(
     }
 
     @Override
-    public SubmissionOutcome submit(Transaction transaction) throws InterruptedException {
-        try {
-            return submissions.submit(
-                    transaction,
-                    event -> {
-                        SpendProof.expect(chainId, transaction, signatures);
-                        inbox.add(event);
-                    },
-                    callTimeout(setup.genesis()));
-        } catch (TimeoutException e) {
-            throw new NodeUnavailableException("the node is busy; look for the transaction later");
-        }
+    public Submitted submit(Transaction transaction) {
+        return submissions.submit(transaction, callTimeout(setup.genesis()));
     }
 
     @Override

@@ -16,6 +16,7 @@ final class OldGarbage {
     static final long AT_REST = 6L << 20;
 
     private final Runnable collector;
+    private final Runnable releaseBuffers;
     private final LongSupplier heap;
     private long afterLast;
     private long afterLastAtRest;
@@ -23,9 +24,11 @@ final class OldGarbage {
 
     /**
      * @param collector collects all garbage at once, and gives back what is free then
+     * @param releaseBuffers gives back the other memory that work has taken, when the node comes to rest
      * @param heap bytes that Java has taken for objects
      */
-    OldGarbage(Runnable collector, LongSupplier heap) {
+    OldGarbage(Runnable collector, Runnable releaseBuffers, LongSupplier heap) {
+        this.releaseBuffers = releaseBuffers;
         this.collector = collector;
         this.heap = heap;
         afterLast = heap.getAsLong();
@@ -56,6 +59,7 @@ final class OldGarbage {
     private void resting() {
         if (heap.getAsLong() > afterLastAtRest + AT_REST) {
             collect();
+            releaseBuffers.run();
             afterLastAtRest = afterLast;
         }
     }

@@ -2,11 +2,11 @@ package io.timecoin.node.app;
 
 import io.timecoin.node.crypto.Hash;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,24 +21,33 @@ final class OpenPayments {
     static final Duration KEPT_FOR = Duration.ofSeconds(5);
 
     /**
-     * Calls that may wait for room under overload. Fewer than one WebSocket has in work, so that the node reads on and refuses
-     * the rest: unread calls would queue in the socket without any limit.
+     * Payments that may wait for room under overload. Fewer than one WebSocket has calls in work, so that the node reads on and
+     * refuses the rest: unread calls would queue in the socket without any limit.
      */
     static final int MOST_WAITING = 32;
 
-    /** Overload has ended when no call has found the room taken for this long. */
+    /** Overload has ended when no payment has found the room taken for this long. */
     static final Duration OVERLOAD_ENDS_AFTER = Duration.ofMillis(500);
 
+    /** A payment that asks for room. Exactly one of its methods is called, by any thread, and must not wait. */
+    interface Applicant {
+        Hash txid();
+
+        void admitted();
+
+        void refused();
+    }
+
+    private record Waiting(Applicant applicant, long deadline) {}
+
     private final LongSupplier nanoTime;
-    private final ReentrantLock lock = new ReentrantLock(true);
-    private final Condition room = lock.newCondition();
 
     /** When each came in, oldest first. */
-    private final Map<Hash, Long> open = new LinkedHashMap<>();
+    private final SequencedMap<Hash, Long> open = new LinkedHashMap<>();
 
-    private int waiting;
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
 
-    /** The first and the last moment of the newest period in which calls found the room taken. */
+    /** The first and the last moment of the newest period in which payments found the room taken. */
     private long crowdedSince;
 
     private long crowdedUntil;
@@ -51,73 +60,67 @@ final class OpenPayments {
     }
 
     /**
-     * Waits for room, unless the payment has some already; false if there was none in time. A burst may wait, but once calls have
-     * waited for half of the patience without a break, those beyond {@link #MOST_WAITING} are refused at once.
+     * Admits payments in the order of these calls, and at once one that has room already. A burst may wait, but once payments
+     * have waited for half of the patience without a break, those beyond {@link #MOST_WAITING} are refused at once.
+     *
+     * @param patience after which a payment that still waits is refused
      */
-    boolean enter(Hash txid, Duration patience) throws InterruptedException {
-        long end = nanoTime.getAsLong() + patience.toNanos();
-        lock.lockInterruptibly();
-        try {
-            if (nanosToRoom(txid) > 0 && (isOverloaded(patience) || !awaitRoom(txid, end))) {
-                return false;
-            }
-            open.putIfAbsent(txid, nanoTime.getAsLong());
-            return true;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private boolean isOverloaded(Duration patience) {
+    synchronized void enter(Applicant applicant, Duration patience) {
         long now = nanoTime.getAsLong();
-        if (now - crowdedUntil > OVERLOAD_ENDS_AFTER.toNanos()) {
-            crowdedSince = now;
-        }
-        crowdedUntil = now;
-        return waiting >= MOST_WAITING && now - crowdedSince >= patience.toNanos() / 2;
-    }
-
-    private boolean awaitRoom(Hash txid, long end) throws InterruptedException {
-        waiting++;
-        try {
-            for (long wait = nanosToRoom(txid); wait > 0; wait = nanosToRoom(txid)) {
-                long left = end - nanoTime.getAsLong();
-                if (left <= 0) {
-                    return false;
-                }
-                var _ = room.awaitNanos(Math.min(left, wait));
-            }
-            return true;
-        } finally {
-            waiting--;
+        advance(now);
+        if (open.containsKey(applicant.txid()) || hasRoom(now)) {
+            admit(applicant, now);
+        } else if (isOverloaded(patience, now)) {
+            applicant.refused();
+        } else {
+            waiting.add(new Waiting(applicant, now + patience.toNanos()));
         }
     }
 
     /** The payment is final, refused or given up. Returns for how long it was open, if it was. */
-    Optional<Duration> leave(Hash txid) {
-        lock.lock();
-        try {
-            Long since = open.remove(txid);
-            if (since == null) {
-                return Optional.empty();
+    synchronized Optional<Duration> leave(Hash txid) {
+        Long since = open.remove(txid);
+        if (since == null) {
+            return Optional.empty();
+        }
+        advance();
+        return Optional.of(Duration.ofNanos(nanoTime.getAsLong() - since));
+    }
+
+    /** Admits or refuses the waiting payments whose time has come. There is no timer: whoever has waited long enough calls it. */
+    synchronized void advance() {
+        advance(nanoTime.getAsLong());
+    }
+
+    private void advance(long now) {
+        while (!waiting.isEmpty()) {
+            if (hasRoom(now)) {
+                admit(waiting.remove().applicant(), now);
+            } else if (now - waiting.element().deadline() >= 0) {
+                waiting.remove().applicant().refused();
+            } else {
+                return;
             }
-            room.signal();
-            return Optional.of(Duration.ofNanos(nanoTime.getAsLong() - since));
-        } finally {
-            lock.unlock();
         }
     }
 
-    /** Until the oldest gives up its room, if nothing else happens; 0 where there is some. */
-    private long nanosToRoom(Hash txid) {
-        if (open.size() < MOST || open.containsKey(txid)) {
-            return 0;
+    private boolean hasRoom(long now) {
+        return open.size() < MOST || now - open.firstEntry().getValue() >= KEPT_FOR.toNanos();
+    }
+
+    private void admit(Applicant applicant, long now) {
+        open.putIfAbsent(applicant.txid(), now);
+        if (open.size() > MOST) {
+            open.pollFirstEntry();
         }
-        Map.Entry<Hash, Long> oldest = open.entrySet().iterator().next();
-        long left = oldest.getValue() + KEPT_FOR.toNanos() - nanoTime.getAsLong();
-        if (left <= 0) {
-            open.remove(oldest.getKey());
+        applicant.admitted();
+    }
+
+    private boolean isOverloaded(Duration patience, long now) {
+        if (now - crowdedUntil > OVERLOAD_ENDS_AFTER.toNanos()) {
+            crowdedSince = now;
         }
-        return Math.max(0, left);
+        crowdedUntil = now;
+        return waiting.size() >= MOST_WAITING && now - crowdedSince >= patience.toNanos() / 2;
     }
 }

@@ -5,8 +5,12 @@ import io.timecoin.node.core.NodeEvent;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
+import io.timecoin.node.rpc.NodeQuery;
+import io.timecoin.node.rpc.NodeUnavailableException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -21,66 +25,97 @@ import java.util.function.Consumer;
  * <p>Clients send no faster than masternodes approve: what is sent waits for room among the {@link OpenPayments}.
  */
 final class Submissions {
+    private static final SubmissionOutcome BUSY =
+            new SubmissionOutcome.Refused(
+                    SubmissionOutcome.Reason.BUSY,
+                    "masternodes have not approved the payments before it yet; try again");
+
     private final AtomicLong tickets = new AtomicLong();
-    private final Map<Long, CompletableFuture<SubmissionOutcome>> waiting =
-            new ConcurrentHashMap<>();
+    private final Map<Long, Submission> admitted = new ConcurrentHashMap<>();
     private final OpenPayments open;
+    private final Consumer<NodeEvent> inbox;
     private final Consumer<Duration> finalAfter;
 
-    /** @param finalAfter hears how long each payment took to become final */
-    Submissions(OpenPayments open, Consumer<Duration> finalAfter) {
+    /**
+     * @param inbox takes events to the owner of the node's state, without waiting
+     * @param finalAfter hears how long each payment took to become final
+     */
+    Submissions(OpenPayments open, Consumer<NodeEvent> inbox, Consumer<Duration> finalAfter) {
         this.open = open;
+        this.inbox = inbox;
         this.finalAfter = finalAfter;
     }
 
     /**
-     * Submits a transaction and waits for the answer, which comes when what it locks is on disk.
+     * Submits a transaction without waiting. Its answer comes when what it locks is on disk.
      *
-     * @param inbox takes the event to the owner of the node's state
      * @param patience for room, and then for the answer
-     * @throws TimeoutException if the owner did not come to it in time; it may do so later
      */
-    SubmissionOutcome submit(Transaction transaction, Consumer<NodeEvent> inbox, Duration patience)
-            throws InterruptedException, TimeoutException {
-        Hash txid = transaction.txid();
-        if (!open.enter(txid, patience)) {
-            return new SubmissionOutcome.Refused(
-                    SubmissionOutcome.Reason.BUSY,
-                    "masternodes have not approved the payments before it yet; try again");
+    NodeQuery.Submitted submit(Transaction transaction, Duration patience) {
+        Submission submission = new Submission(transaction);
+        open.enter(submission, patience);
+        long deadline = System.nanoTime() + patience.toNanos();
+        return () -> {
+            Optional<SubmissionOutcome> outcome = submission.await(deadline);
+            if (outcome.isEmpty()) {
+                open.advance();
+                outcome = submission.await(deadline + patience.toNanos());
+            }
+            return outcome.orElseThrow(() ->
+                    new NodeUnavailableException(
+                            "the node is busy; look for the transaction later"));
+        };
+    }
+
+    private final class Submission implements OpenPayments.Applicant {
+        private final Transaction transaction;
+        private final Hash txid;
+        private final CompletableFuture<SubmissionOutcome> answer = new CompletableFuture<>();
+
+        Submission(Transaction transaction) {
+            this.transaction = transaction;
+            this.txid = transaction.txid();
         }
-        SubmissionOutcome outcome = ask(transaction, inbox, patience);
+
+        @Override
+        public Hash txid() {
+            return txid;
+        }
+
+        @Override
+        public void admitted() {
+            long ticket = tickets.incrementAndGet();
+            admitted.put(ticket, this);
+            inbox.accept(new NodeEvent.Submitted(ticket, transaction));
+        }
+
+        @Override
+        public void refused() {
+            answer.complete(BUSY);
+        }
+
+        Optional<SubmissionOutcome> await(long deadline) throws InterruptedException {
+            try {
+                return Optional.of(answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+            } catch (TimeoutException e) {
+                return Optional.empty();
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("an answer is never a failure", e);
+            }
+        }
+    }
+
+    /** Called by the owner thread, once for each ticket. */
+    void answer(long ticket, SubmissionOutcome outcome) {
+        Submission submission = Objects.requireNonNull(admitted.remove(ticket));
         if (!awaitsFinality(outcome)) {
-            open.leave(txid);
+            open.leave(submission.txid);
         }
-        return outcome;
+        submission.answer.complete(outcome);
     }
 
     private static boolean awaitsFinality(SubmissionOutcome outcome) {
         return outcome instanceof SubmissionOutcome.Accepted(_, boolean isFinal) && !isFinal;
-    }
-
-    private SubmissionOutcome ask(
-            Transaction transaction, Consumer<NodeEvent> inbox, Duration patience)
-            throws InterruptedException, TimeoutException {
-        long ticket = tickets.incrementAndGet();
-        CompletableFuture<SubmissionOutcome> answer = new CompletableFuture<>();
-        waiting.put(ticket, answer);
-        try {
-            inbox.accept(new NodeEvent.Submitted(ticket, transaction));
-            return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("an answer is never a failure", e);
-        } finally {
-            waiting.remove(ticket);
-        }
-    }
-
-    /** Called by the owner thread. */
-    void answer(long ticket, SubmissionOutcome outcome) {
-        CompletableFuture<SubmissionOutcome> answer = waiting.get(ticket);
-        if (answer != null) {
-            answer.complete(outcome);
-        }
     }
 
     /** Called by the owner thread: what is final or given up makes room. */

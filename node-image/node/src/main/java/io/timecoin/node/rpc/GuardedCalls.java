@@ -59,30 +59,45 @@ final class GuardedCalls {
                                 + method.name()
                                 + ": present the node's own token or cookie");
             }
-            if (!BULKY.contains(method.name())) {
-                return call(method, parameters, memory);
+            if (method.body() instanceof Method.Pipelined pipelined) {
+                Method.Result begun = pipelined.begin(parameters);
+                return () -> orBusy(begun);
             }
-            bulky.acquire();
-            try {
-                return call(method, parameters, memory);
-            } finally {
-                bulky.release();
-            }
+            JsonNode result = orBusy(() -> callInTurn(method, parameters, memory));
+            return () -> result;
         };
+    }
+
+    private static JsonNode orBusy(Method.Result result)
+            throws CallException, InterruptedException {
+        try {
+            return result.await();
+        } catch (NodeUnavailableException e) {
+            throw new CallException(ErrorCode.BUSY, e.getMessage());
+        }
+    }
+
+    private JsonNode callInTurn(Method method, Parameters parameters, MemoryBudget.Lease memory)
+            throws CallException, InterruptedException {
+        if (!BULKY.contains(method.name())) {
+            return call(method, parameters, memory);
+        }
+        bulky.acquire();
+        try {
+            return call(method, parameters, memory);
+        } finally {
+            bulky.release();
+        }
     }
 
     private static JsonNode call(Method method, Parameters parameters, MemoryBudget.Lease memory)
             throws CallException, InterruptedException {
-        try {
-            return Payload.within(memory, method.body().call(parameters))
-                    .orElseThrow(() ->
-                            new CallException(
-                                    ErrorCode.BUSY,
-                                    "the result does not fit into the memory for requests and answers now:"
-                                            + " try again, or ask for less at once"))
-                    .embedded();
-        } catch (NodeUnavailableException e) {
-            throw new CallException(ErrorCode.BUSY, e.getMessage());
-        }
+        return Payload.within(memory, method.body().call(parameters))
+                .orElseThrow(() ->
+                        new CallException(
+                                ErrorCode.BUSY,
+                                "the result does not fit into the memory for requests and answers now:"
+                                        + " try again, or ask for less at once"))
+                .embedded();
     }
 }

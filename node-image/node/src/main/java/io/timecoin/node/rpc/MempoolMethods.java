@@ -33,14 +33,18 @@ final class MempoolMethods {
     static List<Method> of(NodeQuery node) {
         MempoolMethods mempool = new MempoolMethods(node);
         return List.of(
-                new Method("sendrawtransaction", List.of("hex"), mempool::send),
+                new Method("sendrawtransaction", List.of("hex"), (Method.Pipelined) mempool::send),
                 new Method("getrawmempool", List.of("verbose"), mempool::list),
                 new Method("getmempoolinfo", List.of(), _ -> mempool.info()));
     }
 
-    private JsonNode send(Parameters parameters) throws CallException, InterruptedException {
-        Transaction transaction = transaction(parameters, "hex");
-        return switch (node.submit(transaction)) {
+    private Method.Result send(Parameters parameters) throws CallException {
+        NodeQuery.Submitted submitted = node.submit(transaction(parameters, "hex"));
+        return () -> result(submitted.await());
+    }
+
+    private static JsonNode result(SubmissionOutcome outcome) throws CallException {
+        return switch (outcome) {
             case SubmissionOutcome.Accepted(var txid, _) -> TextNode.valueOf(txid.toHex());
             case SubmissionOutcome.Refused(var reason, String sentence) ->
                     throw new CallException(codeOf(reason), reason.name(), sentence);

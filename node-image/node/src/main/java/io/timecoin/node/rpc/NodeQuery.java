@@ -73,8 +73,8 @@ public interface NodeQuery {
     /** Outputs that lock the collateral of masternodes. */
     Set<OutPoint> collateral() throws InterruptedException;
 
-    /** Brings a transaction to the network; the answer comes when it is checked. */
-    SubmissionOutcome submit(Transaction transaction) throws InterruptedException;
+    /** Brings a transaction to the network, after those of earlier calls. It does not wait. */
+    Submitted submit(Transaction transaction);
 
     /** What the chain says of transactions and outputs, read from the disk. */
     LedgerIndex money();
@@ -100,6 +100,13 @@ public interface NodeQuery {
 
     /** Ends the process cleanly, soon; returns at once. */
     void stop();
+
+    /** A transaction on its way into the mempool. */
+    @FunctionalInterface
+    interface Submitted {
+        /** Waits until it is checked. */
+        SubmissionOutcome await() throws InterruptedException;
+    }
 
     /**
      * The outcome of telling a node that its rollout is complete (rollouts.md, When it fails).

@@ -28,6 +28,7 @@ final class BatchWrites {
     private final JournalWrites journal;
     private final boolean hasJournal;
     private final TransactionIndex index;
+    private Optional<IndexBacklog.Entry> unindexed = Optional.empty();
 
     /**
      * Nothing is written yet.
@@ -43,8 +44,14 @@ final class BatchWrites {
         this.index = TransactionIndex.of(format, directory, database.rows());
     }
 
-    void put(List<Write> batch) {
+    /** Returns the block whose index is left to the {@link IndexBacklog}. */
+    Optional<IndexBacklog.Entry> put(List<Write> batch) {
         batch.forEach(this::put);
+        if (!hasJournal || unindexed.filter(IndexBacklog.Entry::isLarge).isEmpty()) {
+            putIndex();
+        }
+        unindexed.ifPresent(
+                entry -> writes.put(Column.META, IndexBacklog.KEY, entry.encodePages()));
         if (hasJournal) {
             journal.finish();
         } else {
@@ -65,6 +72,7 @@ final class BatchWrites {
                     writes.delete(Column.META, ChainStore.INDEXED);
                     writes.put(Column.META, ChainStore.REBUILT_FOR, StoreCodec.key(last.height()));
                 });
+        return unindexed;
     }
 
     /** None if pruning has gone on since they were asked for: they would leave a gap. */
@@ -133,8 +141,17 @@ final class BatchWrites {
         Block block = commit.block().block();
         writes.put(Column.BLOCKS, StoreCodec.key(block.height()), Bincode.encode(block));
         put(commit.block().certificate());
-        new CommitWrites(index, writes)
-                .put(block, commit.changes(), commit.membership(), journal.decide(block));
+        putIndex();
+        new CommitWrites(index, writes).putState(block, commit.changes(), commit.membership());
+        unindexed =
+                Optional.of(new IndexBacklog.Entry(block, commit.changes(), journal.decide(block)));
+    }
+
+    private void putIndex() {
+        unindexed.ifPresent(entry ->
+                new CommitWrites(index, writes)
+                        .putIndex(entry.block(), entry.changes(), entry.pages()));
+        unindexed = Optional.empty();
     }
 
     private void putHead(ChainState head) {

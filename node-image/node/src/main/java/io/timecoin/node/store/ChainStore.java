@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
@@ -49,6 +50,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private final BlockHashes hashes;
     private final Journal journal;
     private final CertificatePages pages;
+    private final IndexBacklog backlog;
     private final LedgerStore money;
 
     /** Held by whoever adds, deletes or migrates blocks below the head. */
@@ -56,6 +58,9 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Lets others use the directory. */
     private final Runnable release;
+
+    /** As stored, if this process writes the store; each write needs it. */
+    private volatile OptionalInt format = OptionalInt.empty();
 
     private ChainStore(Path directory, Database database, Formats formats, Runnable release) {
         this.directory = directory;
@@ -65,7 +70,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         this.hashes = new BlockHashes(database);
         this.journal = Journal.read(directory, rows);
         this.pages = new CertificatePages(directory, rows);
-        this.money = new LedgerStore(directory, rows, journal, pages);
+        this.backlog = new IndexBacklog(directory, database);
+        this.money = new LedgerStore(directory, rows, journal, pages, backlog);
         this.release = release;
     }
 
@@ -97,9 +103,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     private ChainStore prepare(Genesis genesis) {
+        format = OptionalInt.of(Formats.of(directory, database));
         new ChainCheck(directory, this).head();
         consensusRecord();
-        if (!isIndexed()) {
+        if (isIndexed()) {
+            backlog.resume(money, height());
+        } else {
             rebuild(genesis);
         }
         hashes.complete(begins(), height());
@@ -145,15 +154,29 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     private void put(List<Write> batch) {
-        database.write(
+        Optional<Write.Commit> last = BatchWrites.last(batch, Write.Commit.class);
+        if (last.isEmpty()) {
+            var _ = putRows(batch);
+            return;
+        }
+        backlog.commit(() -> putRows(batch));
+        moveOn(new Formats.Occasion.BlockStored(last.get().block().block().header().version()));
+    }
+
+    private Optional<IndexBacklog.Entry> putRows(List<Write> batch) {
+        return database.writeAndReturn(
                 writes -> new BatchWrites(directory, database, writes, this, format()).put(batch));
-        BatchWrites.last(batch, Write.Commit.class)
-                .map(commit -> commit.block().block().header().version())
-                .ifPresent(rules -> moveOn(new Formats.Occasion.BlockStored(rules)));
+    }
+
+    IndexBacklog backlog() {
+        return backlog;
     }
 
     void moveOn(Formats.Occasion occasion) {
-        formats.moveOn(directory, database, occasion);
+        if (format() < formats.newest()) {
+            formats.moveOn(directory, database, occasion);
+            format = OptionalInt.of(Formats.of(directory, database));
+        }
     }
 
     JournalWrites journalWrites(RowWrites writes) {
@@ -162,7 +185,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     int format() {
-        return Formats.of(directory, database);
+        return format.orElseGet(() -> Formats.of(directory, database));
+    }
+
+    /** Starts to move what was written from memory to files. */
+    public void releaseMemory() {
+        database.startFlush();
     }
 
     @Override
@@ -326,6 +354,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                     "its outputs cannot be made anew: blocks below %d were forgotten"
                             .formatted(lowest()));
         }
+        backlog.catchUp();
         new Rebuild(directory, database, this, genesis).run(head.get());
         hashes.complete(begins(), height());
     }

@@ -9,7 +9,8 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.MembershipCodec;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,22 +36,21 @@ final class CommitWrites {
             List<UtxoChange> changes,
             Optional<Membership> membership,
             Map<Hash, Long> pages) {
-        Map<OutPoint, Utxo> spent = new LinkedHashMap<>();
+        putState(block, changes, membership);
+        putIndex(block, changes, pages);
+    }
+
+    /** The part of {@link #put} that the next block builds on. */
+    void putState(Block block, List<UtxoChange> changes, Optional<Membership> membership) {
+        List<Utxo> spent = new ArrayList<>();
         for (UtxoChange change : changes) {
-            put(writes, change);
+            putOutput(writes, change);
             if (change instanceof UtxoChange.Spent(Utxo utxo)) {
-                spent.put(utxo.outpoint(), utxo);
+                spent.add(utxo);
             }
         }
         if (!spent.isEmpty()) {
-            writes.put(
-                    Column.UNDO,
-                    StoreCodec.key(block.height()),
-                    LedgerCodec.undo(List.copyOf(spent.values())));
-        }
-        for (int at = 0; at < block.transactions().size(); at++) {
-            Hash txid = block.transactions().get(at).txid();
-            index.putWithHistory(writes, block, at, spent, Optional.ofNullable(pages.get(txid)));
+            writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
         }
         if (membership.isPresent()) {
             writes.put(Column.META, ChainStore.MEMBERSHIP, MembershipCodec.write(membership.get()));
@@ -58,24 +58,45 @@ final class CommitWrites {
         }
     }
 
-    /** Only the unspent outputs and their owners: of the blocks that led to them nothing is known. */
-    static void create(RowWrites writes, List<Utxo> outputs) {
-        outputs.forEach(output -> put(writes, new UtxoChange.Created(output)));
+    /** The rest of {@link #put}: owners, places, spenders and history. */
+    void putIndex(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
+        Map<OutPoint, Utxo> spent = new HashMap<>();
+        for (UtxoChange change : changes) {
+            putOwner(writes, change);
+            if (change instanceof UtxoChange.Spent(Utxo utxo)) {
+                spent.put(utxo.outpoint(), utxo);
+            }
+        }
+        for (int at = 0; at < block.transactions().size(); at++) {
+            Hash txid = block.transactions().get(at).txid();
+            index.putWithHistory(writes, block, at, spent, Optional.ofNullable(pages.get(txid)));
+        }
     }
 
-    private static void put(RowWrites writes, UtxoChange change) {
-        Utxo utxo = change.utxo();
-        Bytes outpoint = Bincode.encode(utxo.outpoint());
-        Bytes owner = LedgerCodec.ownerKey(utxo.scriptPubkey(), outpoint);
+    /** Only the unspent outputs and their owners: of the blocks that led to them nothing is known. */
+    static void create(RowWrites writes, List<Utxo> outputs) {
+        for (Utxo output : outputs) {
+            UtxoChange change = new UtxoChange.Created(output);
+            putOutput(writes, change);
+            putOwner(writes, change);
+        }
+    }
+
+    private static void putOutput(RowWrites writes, UtxoChange change) {
+        Bytes outpoint = Bincode.encode(change.utxo().outpoint());
         switch (change) {
-            case UtxoChange.Created _ -> {
-                writes.put(Column.UTXOS, outpoint, Bincode.encode(utxo));
-                writes.put(Column.OWNERS, owner, Bytes.EMPTY);
-            }
-            case UtxoChange.Spent _ -> {
-                writes.delete(Column.UTXOS, outpoint);
-                writes.delete(Column.OWNERS, owner);
-            }
+            case UtxoChange.Created(Utxo utxo) ->
+                    writes.put(Column.UTXOS, outpoint, Bincode.encode(utxo));
+            case UtxoChange.Spent _ -> writes.delete(Column.UTXOS, outpoint);
+        }
+    }
+
+    private static void putOwner(RowWrites writes, UtxoChange change) {
+        Utxo utxo = change.utxo();
+        Bytes owner = LedgerCodec.ownerKey(utxo.scriptPubkey(), Bincode.encode(utxo.outpoint()));
+        switch (change) {
+            case UtxoChange.Created _ -> writes.put(Column.OWNERS, owner, Bytes.EMPTY);
+            case UtxoChange.Spent _ -> writes.delete(Column.OWNERS, owner);
         }
     }
 }

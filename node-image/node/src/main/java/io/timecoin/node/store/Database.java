@@ -43,6 +43,7 @@ final class Database implements AutoCloseable {
     private final RocksDB rocks;
     private final Map<String, ColumnFamilyHandle> families;
     private final ReentrantReadWriteLock closing = new ReentrantReadWriteLock();
+    private final SparseKeys sparseKeys = new SparseKeys();
     private final RowReads rows;
     private boolean closed;
 
@@ -55,7 +56,7 @@ final class Database implements AutoCloseable {
         this.options = options;
         this.rocks = rocks;
         this.families = families;
-        this.rows = new RowReads(this, rocks, options.reading());
+        this.rows = new RowReads(this, rocks, sparseKeys, options.reading());
     }
 
     /** Makes a new database; the directory's parent exists, the directory does not. */
@@ -214,7 +215,7 @@ final class Database implements AutoCloseable {
         return whileOpen(() -> {
             Snapshot now = rocks.getSnapshot();
             try (ReadOptions asOfNow = new ReadOptions().setSnapshot(now)) {
-                return question.apply(new RowReads(this, rocks, asOfNow));
+                return question.apply(new RowReads(this, rocks, sparseKeys, asOfNow));
             } finally {
                 rocks.releaseSnapshot(now);
             }
@@ -254,13 +255,32 @@ final class Database implements AutoCloseable {
         });
     }
 
+    /** Empties the write buffers in the background. */
+    void startFlush() {
+        whileOpen(() -> {
+            try (FlushOptions background =
+                    new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
+                rocks.flush(background, List.copyOf(families.values()));
+            }
+            return rocks;
+        });
+    }
+
     /** Performs all writes or none; they are on the disk when this returns. */
     void write(Consumer<RowWrites> collect) {
-        whileOpen(() -> {
+        writeAndReturn(writes -> {
+            collect.accept(writes);
+            return writes;
+        });
+    }
+
+    /** As {@link #write}, with a result. */
+    <T> T writeAndReturn(Function<RowWrites, T> collect) {
+        return whileOpen(() -> {
             try (WriteBatch batch = new WriteBatch()) {
-                collect.accept(new RowWrites(directory, batch, this::handle));
+                T result = collect.apply(new RowWrites(directory, batch, this::handle, sparseKeys));
                 rocks.write(options.writing(), batch);
-                return batch;
+                return result;
             }
         });
     }

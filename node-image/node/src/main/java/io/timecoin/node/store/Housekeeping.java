@@ -3,12 +3,13 @@ package io.timecoin.node.store;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prunes a store and migrates its format in the background. It works in short steps and for at most a third of the time, so
+ * Indexes the newest block, prunes a store and migrates its format in the background. It works in short steps and for at most a third of the time, so
  * that all masternodes can migrate at once and keep voting.
  */
 public final class Housekeeping implements AutoCloseable {
@@ -19,8 +20,12 @@ public final class Housekeeping implements AutoCloseable {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
     private static final int PAUSE_PER_STEP = 2;
 
+    /** The payments that had to wait for a block go first. */
+    private static final Duration INDEX_AFTER = Duration.ofMillis(100);
+
     private final ChainStore store;
     private final long kept;
+    private final Semaphore wakeUps = new Semaphore(0);
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread =
             Thread.ofPlatform().name("housekeeping").daemon().unstarted(this::run);
@@ -40,6 +45,7 @@ public final class Housekeeping implements AutoCloseable {
             throw new IllegalArgumentException("at least " + MIN_KEPT + " blocks are kept");
         }
         Housekeeping housekeeping = new Housekeeping(store, kept.orElse(Long.MAX_VALUE));
+        store.backlog().listen(housekeeping.wakeUps::release);
         housekeeping.thread.start();
         return housekeeping;
     }
@@ -47,7 +53,7 @@ public final class Housekeeping implements AutoCloseable {
     private void run() {
         try {
             Duration pause = Duration.ZERO;
-            while (!closing.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+            while (await(pause)) {
                 long start = System.nanoTime();
                 pause =
                         step()
@@ -64,8 +70,16 @@ public final class Housekeeping implements AutoCloseable {
         }
     }
 
-    /** Returns whether there was anything to do. */
+    /** Waits for the pause to end or for a block to index; false when closing. */
+    private boolean await(Duration pause) throws InterruptedException {
+        boolean isWoken = wakeUps.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
+        wakeUps.drainPermits();
+        return !closing.await(isWoken ? INDEX_AFTER.toNanos() : 0, TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns whether there was anything to prune or to migrate. */
     private boolean step() {
+        store.backlog().catchUp();
         boolean pruned = store.pruneStep(store.height() - kept + 1);
         boolean migrated = store.migrateStep();
         if (migrated && !store.isMigrating()) {
@@ -78,6 +92,7 @@ public final class Housekeeping implements AutoCloseable {
     @Override
     public void close() {
         closing.countDown();
+        wakeUps.release();
         try {
             thread.join();
         } catch (InterruptedException _) {

@@ -51,10 +51,17 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     private final Journal journal;
     private final CertificatePages certificatePages;
+    private final IndexBacklog backlog;
     private final Format1Index oldIndex;
     private final CompactIndex index;
 
-    LedgerStore(Path directory, RowReads rows, Journal journal, CertificatePages certificatePages) {
+    LedgerStore(
+            Path directory,
+            RowReads rows,
+            Journal journal,
+            CertificatePages certificatePages,
+            IndexBacklog backlog) {
+        this.backlog = backlog;
         this.directory = directory;
         this.rows = rows;
         this.journal = journal;
@@ -65,11 +72,16 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public <T> T asOfNow(Function<LedgerIndex, T> question) {
-        return rows.asOfNow(now -> question.apply(reading(now)));
+        return backlog.whenIndexed(rows, now -> question.apply(reading(now)));
+    }
+
+    private CompactIndex index() {
+        backlog.catchUp();
+        return index;
     }
 
     private LedgerStore reading(RowReads other) {
-        return new LedgerStore(directory, other, journal, certificatePages);
+        return new LedgerStore(directory, other, journal, certificatePages, backlog);
     }
 
     @Override
@@ -139,6 +151,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public List<Utxo> outputsOf(Bytes script, Optional<OutPoint> after, int limit) {
+        backlog.catchUp();
         Bytes prefix = LedgerCodec.ownerPrefix(script);
         Bytes from =
                 after.map(last -> LedgerCodec.after(prefix.concat(Bincode.encode(last))))
@@ -157,7 +170,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public Optional<TransactionPlace> place(Hash txid) {
-        return oldIndex.place(txid).or(() -> index.place(txid));
+        return oldIndex.place(txid).or(() -> index().place(txid));
     }
 
     @Override
@@ -173,7 +186,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     private OwnerHistory historyOf(Bytes script) {
-        return new OwnerHistory(rows, List.of(oldIndex, index), script, lowest());
+        return new OwnerHistory(rows, List.of(oldIndex, index()), script, lowest());
     }
 
     /** The lowest height above the first block whose block is kept. */
@@ -187,7 +200,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     Optional<TransactionPlace> spender(OutPoint outpoint) {
-        return oldIndex.spender(outpoint).or(() -> index.spender(outpoint));
+        return oldIndex.spender(outpoint).or(() -> index().spender(outpoint));
     }
 
     @Override
@@ -197,7 +210,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     Optional<UtxoState.Confirmed> confirmed(OutPoint outpoint) {
         return oldIndex.spent(outpoint)
-                .or(() -> index.spender(outpoint).flatMap(this::confirmedAt));
+                .or(() -> index().spender(outpoint).flatMap(this::confirmedAt));
     }
 
     private Optional<UtxoState.Confirmed> confirmedAt(TransactionPlace place) {
@@ -240,10 +253,15 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public Optional<FinalityCertificate> certificate(Hash txid) {
+        return pendingCertificate(txid)
+                .or(() -> index().page(txid).flatMap(page -> certificatePages.find(page, txid)));
+    }
+
+    @Override
+    public Optional<FinalityCertificate> pendingCertificate(Hash txid) {
         return journal.unsealed(txid)
                 .or(() -> journal.page(txid).flatMap(page -> certificatePages.find(page, txid)))
-                .or(() -> wholeCertificate(txid))
-                .or(() -> index.page(txid).flatMap(page -> certificatePages.find(page, txid)));
+                .or(() -> wholeCertificate(txid));
     }
 
     /** A certificate that has a row of its own. */

@@ -51,6 +51,7 @@ final class Rebuild {
     void run(ChainState head) {
         database.write(writes -> {
             writes.delete(Column.META, ChainStore.INDEXED);
+            writes.delete(Column.META, IndexBacklog.KEY);
             BlockHashes.forget(writes);
         });
         Column.derived().forEach(database::clear);

@@ -24,13 +24,15 @@ import org.rocksdb.Slice;
 final class RowReads {
     private final Database database;
     private final RocksDB rocks;
+    private final SparseKeys sparseKeys;
     private final ReadOptions options;
     private final boolean oneMoment;
 
     /** @param options with the moment, if it is one */
-    RowReads(Database database, RocksDB rocks, ReadOptions options) {
+    RowReads(Database database, RocksDB rocks, SparseKeys sparseKeys, ReadOptions options) {
         this.database = database;
         this.rocks = rocks;
+        this.sparseKeys = sparseKeys;
         this.options = options;
         oneMoment = options.snapshot() != null;
     }
@@ -43,14 +45,22 @@ final class RowReads {
         return oneMoment ? question.apply(this) : database.asOfNow(question);
     }
 
+    private boolean mayHave(Column column, Bytes key) {
+        return oneMoment || sparseKeys.mayHave(column, key, this);
+    }
+
     Optional<Bytes> get(Column column, Bytes key) {
+        if (!mayHave(column, key)) {
+            return Optional.empty();
+        }
         return in(column, family -> Optional.ofNullable(rocks.get(family, options, key.toArray())))
                 .flatMap(Function.identity())
                 .map(Bytes::of);
     }
 
     /** The rows of those keys that are there, in one call. */
-    List<Row> getAll(Column column, List<Bytes> keys) {
+    List<Row> getAll(Column column, List<Bytes> asked) {
+        List<Bytes> keys = asked.stream().filter(key -> mayHave(column, key)).toList();
         if (keys.isEmpty()) {
             return List.of();
         }

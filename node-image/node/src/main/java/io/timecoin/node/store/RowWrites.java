@@ -12,34 +12,41 @@ final class RowWrites {
     private final Path directory;
     private final WriteBatch batch;
     private final Function<Column, ColumnFamilyHandle> families;
+    private final SparseKeys sparseKeys;
 
     /** @param directory of the database, for errors */
-    RowWrites(Path directory, WriteBatch batch, Function<Column, ColumnFamilyHandle> families) {
+    RowWrites(
+            Path directory,
+            WriteBatch batch,
+            Function<Column, ColumnFamilyHandle> families,
+            SparseKeys sparseKeys) {
         this.directory = directory;
         this.batch = batch;
         this.families = families;
+        this.sparseKeys = sparseKeys;
     }
 
     void put(Column column, Bytes key, Bytes value) {
-        collect(() -> batch.put(families.apply(column), key.toArray(), value.toArray()));
+        sparseKeys.add(column, key);
+        try {
+            batch.put(families.apply(column), key.toArray(), value.toArray());
+        } catch (RocksDBException e) {
+            throw StoreRefused.ofDatabaseError(directory, e);
+        }
     }
 
     void delete(Column column, Bytes key) {
-        collect(() -> batch.delete(families.apply(column), key.toArray()));
-    }
-
-    /** Deletes all keys from the first to before the second. */
-    void deleteRange(Column column, Bytes from, Bytes to) {
-        collect(() -> batch.deleteRange(families.apply(column), from.toArray(), to.toArray()));
-    }
-
-    private interface Write {
-        void run() throws RocksDBException;
-    }
-
-    private void collect(Write write) {
         try {
-            write.run();
+            batch.delete(families.apply(column), key.toArray());
+        } catch (RocksDBException e) {
+            throw StoreRefused.ofDatabaseError(directory, e);
+        }
+    }
+
+    /** From the first key to before the second. */
+    void deleteRange(Column column, Bytes from, Bytes to) {
+        try {
+            batch.deleteRange(families.apply(column), from.toArray(), to.toArray());
         } catch (RocksDBException e) {
             throw StoreRefused.ofDatabaseError(directory, e);
         }

@@ -11,7 +11,8 @@ class OldGarbageTest {
     private final long alive = 10L << 20;
     private long heap = alive;
     private int collections;
-    private final OldGarbage garbage = new OldGarbage(this::collect, () -> heap);
+    private int releases;
+    private final OldGarbage garbage = new OldGarbage(this::collect, () -> releases++, () -> heap);
 
     @Test
     void nothingIsCollectedUntilABlockComesWithoutPayments() {
@@ -22,6 +23,7 @@ class OldGarbageTest {
         emptyBlock();
         emptyBlock();
         assertThat(collections).isOne();
+        assertThat(releases).isOne();
     }
 
     @Test

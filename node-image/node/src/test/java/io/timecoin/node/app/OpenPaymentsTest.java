@@ -8,93 +8,109 @@ import io.timecoin.node.crypto.Sha256;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class OpenPaymentsTest {
-    private static final Duration AT_ONCE = Duration.ZERO;
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final AtomicLong time = new AtomicLong();
     private final OpenPayments open = new OpenPayments(time::get);
+    private final List<Integer> admitted = new ArrayList<>();
+    private final List<Integer> refused = new ArrayList<>();
 
     @BeforeEach
-    void fill() throws InterruptedException {
-        for (int i = 0; i < OpenPayments.MOST; i++) {
-            assertThat(open.enter(payment(i), AT_ONCE)).isTrue();
-        }
+    void fill() {
+        IntStream.range(0, OpenPayments.MOST).forEach(this::enter);
+        assertThat(admitted).hasSize(OpenPayments.MOST);
+        admitted.clear();
     }
 
     @Test
-    void oneMoreHasNoRoomUntilAnotherIsFinal() throws InterruptedException {
-        assertThat(open.enter(payment(-1), AT_ONCE)).isFalse();
+    void paymentsThatWaitGetTheRoomOfFinalOnesInOrder() {
+        List.of(-1, -2, -3).forEach(this::enter);
+        assertThat(admitted).isEmpty();
 
         open.leave(payment(7));
+        open.leave(payment(3));
+        enter(-4);
 
-        assertThat(open.enter(payment(-1), AT_ONCE)).isTrue();
-        assertThat(open.enter(payment(-2), AT_ONCE)).isFalse();
+        assertThat(admitted).containsExactly(-1, -2);
+        assertThat(refused).isEmpty();
     }
 
     @Test
-    void whoWaitsGetsTheRoomOfOneThatIsFinal() throws Exception {
-        CompletableFuture<Boolean> entered = new CompletableFuture<>();
-        Thread.ofVirtual()
-                .start(() -> {
-                    try {
-                        entered.complete(open.enter(payment(-1), Duration.ofMinutes(1)));
-                    } catch (InterruptedException e) {
-                        entered.completeExceptionally(e);
-                    }
-                });
+    void aPaymentThatHasRoomDoesNotWait() {
+        enter(-1);
+        enter(7);
 
+        assertThat(admitted).containsExactly(7);
+    }
+
+    @Test
+    void aPaymentThatHasWaitedInVainIsRefusedAndNeverAdmitted() {
+        enter(-1);
+        time.addAndGet(PATIENCE.toNanos());
+
+        open.advance();
         open.leave(payment(7));
 
-        assertThat(entered.get(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(refused).containsExactly(-1);
+        assertThat(admitted).isEmpty();
     }
 
     @Test
-    @Timeout(60)
-    void aBurstWaitsAndLastingOverloadIsRefusedAtOnce() throws Exception {
-        Duration patience = Duration.ofSeconds(2);
-        List<Thread> burst = new ArrayList<>();
-        for (int i = 1; i <= 2 * OpenPayments.MOST_WAITING; i++) {
-            Hash txid = payment(-i);
-            Thread call =
-                    Thread.ofVirtual()
-                            .start(new FutureTask<>(() -> open.enter(txid, Duration.ofHours(1))));
-            while (call.getState() != Thread.State.TIMED_WAITING) {
-                assertThat(call.isAlive()).isTrue();
-                Thread.sleep(1);
-            }
-            burst.add(call);
-        }
-        while (time.get() < patience.toNanos() / 2) {
-            time.addAndGet(OpenPayments.OVERLOAD_ENDS_AFTER.toNanos());
-            assertThat(open.enter(payment(-999), AT_ONCE)).isFalse();
-        }
+    void aBurstWaitsAndLastingOverloadIsRefusedAtOnce() {
+        IntStream.rangeClosed(1, 2 * OpenPayments.MOST_WAITING).forEach(number -> enter(-number));
+        time.addAndGet(OpenPayments.OVERLOAD_ENDS_AFTER.toNanos());
+        enter(-998);
+        assertThat(refused).isEmpty();
 
-        // The clock does not advance, so a call that waited would never return.
-        assertThat(open.enter(payment(-999), patience)).isFalse();
+        time.set(PATIENCE.toNanos() / 2);
+        enter(-999);
 
-        burst.forEach(Thread::interrupt);
+        assertThat(refused).containsExactly(-999);
     }
 
     @Test
-    void whatNeverBecomesFinalKeepsNoRoom() throws InterruptedException {
+    void whatNeverBecomesFinalKeepsNoRoom() {
         time.addAndGet(OpenPayments.KEPT_FOR.toNanos());
 
-        assertThat(open.enter(payment(-1), AT_ONCE)).isTrue();
+        IntStream.rangeClosed(1, OpenPayments.MOST + 1).forEach(number -> enter(-number));
+
+        assertThat(admitted).hasSize(OpenPayments.MOST);
     }
 
     @Test
-    void whatWasNeverTakenMakesNoRoom() throws InterruptedException {
+    void whatWasNeverTakenMakesNoRoom() {
+        enter(-2);
+
         open.leave(payment(-1));
 
-        assertThat(open.enter(payment(-2), AT_ONCE)).isFalse();
+        assertThat(admitted).isEmpty();
+    }
+
+    private void enter(int number) {
+        open.enter(
+                new OpenPayments.Applicant() {
+                    @Override
+                    public Hash txid() {
+                        return payment(number);
+                    }
+
+                    @Override
+                    public void admitted() {
+                        admitted.add(number);
+                    }
+
+                    @Override
+                    public void refused() {
+                        refused.add(number);
+                    }
+                },
+                PATIENCE);
     }
 
     private static Hash payment(int number) {

@@ -1,20 +1,25 @@
 package io.timecoin.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.NodeEvent;
-import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
+import io.timecoin.node.rpc.NodeQuery;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class SubmissionsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final OpenPayments open = new OpenPayments(() -> 0);
-    private final Submissions submissions = new Submissions(open, _ -> {});
+    private final Queue<NodeEvent> inbox = new ArrayDeque<>();
+    private final Submissions submissions =
+            new Submissions(new OpenPayments(() -> 0), inbox::add, _ -> {});
 
     /** Clients send again what they have not heard of, and most of it is final: they would keep all others out. */
     @Test
@@ -30,19 +35,40 @@ class SubmissionsTest {
             submit(payment(7), false);
         }
 
-        assertThat(open.enter(payment(8).txid(), Duration.ZERO)).isTrue();
+        assertThat(submit(payment(8), false)).isInstanceOf(SubmissionOutcome.Accepted.class);
+    }
+
+    @Test
+    void aPaymentWithoutRoomIsBusyAndNeverReachesTheMempool() throws Exception {
+        for (int i = 0; i < OpenPayments.MOST; i++) {
+            submit(payment(i), false);
+        }
+
+        SubmissionOutcome outcome = submissions.submit(payment(-1), Duration.ZERO).await();
+        submissions.notice(new FinalityNotice.Finalized(payment(0), 3, 4));
+
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        SubmissionOutcome.Refused.class,
+                        refused ->
+                                assertThat(refused.reason())
+                                        .isEqualTo(SubmissionOutcome.Reason.BUSY));
+        assertThat(inbox).isEmpty();
+    }
+
+    @Test
+    void aPaymentThatTheEventLoopDoesNotComeToMayStillBeTaken() {
+        NodeQuery.Submitted submitted = submissions.submit(payment(1), Duration.ZERO);
+
+        assertThatThrownBy(submitted::await).hasMessageContaining("look for the transaction later");
+        assertThat(inbox).hasSize(1);
     }
 
     private SubmissionOutcome submit(Transaction payment, boolean isFinal) throws Exception {
-        return submissions.submit(
-                payment,
-                event -> {
-                    if (event instanceof NodeEvent.Submitted(long ticket, Transaction submitted)) {
-                        Hash txid = submitted.txid();
-                        submissions.answer(ticket, new SubmissionOutcome.Accepted(txid, isFinal));
-                    }
-                },
-                PATIENCE);
+        NodeQuery.Submitted submitted = submissions.submit(payment, PATIENCE);
+        long ticket = ((NodeEvent.Submitted) inbox.remove()).ticket();
+        submissions.answer(ticket, new SubmissionOutcome.Accepted(payment.txid(), isFinal));
+        return submitted.await();
     }
 
     private static Transaction payment(int number) {

@@ -256,8 +256,9 @@ final class FakeNode implements NodeQuery {
     }
 
     @Override
-    public SubmissionOutcome submit(Transaction transaction) {
-        return money.submit(transaction);
+    public Submitted submit(Transaction transaction) {
+        SubmissionOutcome outcome = money.submit(transaction);
+        return () -> outcome;
     }
 
     /** From now on the owner has a second output, of 1,000 TIME, which registers a masternode. */

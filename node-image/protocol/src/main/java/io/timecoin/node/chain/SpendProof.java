@@ -45,18 +45,8 @@ public record SpendProof(PublicKey key, Signature signature) {
      * @param chainId hash of the genesis block: a spend on one network means nothing on another
      */
     public static Bytes signedBytes(Hash chainId, Transaction transaction) {
-        Transaction bare = transaction.withScripts(_ -> Bytes.EMPTY);
-        return Sha256.hash(DOMAIN, chainId.bytes(), Bincode.encode(bare)).bytes();
-    }
-
-    /** Says that the proofs of a transaction will be checked soon. */
-    public static void expect(Hash chainId, Transaction transaction, SignatureVerifier verifier) {
-        Bytes message = signedBytes(chainId, transaction);
-        transaction.inputs().stream()
-                .map(TxInput::scriptSig)
-                .distinct()
-                .flatMap(script -> parse(script).stream())
-                .forEach(proof -> verifier.expect(proof.key(), message, proof.signature()));
+        BincodeWriter prefix = new BincodeWriter().raw(DOMAIN).raw(chainId.bytes());
+        return Sha256.hash(Bincode.writeUnsigned(prefix, transaction).toBytes()).bytes();
     }
 
     /** Whether the key signed these bytes. */

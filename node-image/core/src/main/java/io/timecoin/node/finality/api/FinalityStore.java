@@ -15,6 +15,11 @@ public interface FinalityStore {
     /** The certificate of a transaction, also of those in blocks. */
     Optional<FinalityCertificate> certificate(Hash txid);
 
+    /** The same for a transaction that is known to be in no block, which may cost less. */
+    default Optional<FinalityCertificate> pendingCertificate(Hash txid) {
+        return certificate(txid);
+    }
+
     /**
      * Transactions for which this node holds locks and that are in no block.
      *

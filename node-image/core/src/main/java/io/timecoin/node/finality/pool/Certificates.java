@@ -31,6 +31,11 @@ public final class Certificates {
         return Optional.ofNullable(newest.get(txid)).or(() -> stored.certificate(txid));
     }
 
+    /** The same for a transaction that is known to be in no block. */
+    public Optional<FinalityCertificate> findPending(Hash txid) {
+        return Optional.ofNullable(newest.get(txid)).or(() -> stored.pendingCertificate(txid));
+    }
+
     /** Stores a certificate in place of any other of its transaction. */
     public void keep(FinalityCertificate certificate) {
         newest.put(certificate.txid(), certificate);

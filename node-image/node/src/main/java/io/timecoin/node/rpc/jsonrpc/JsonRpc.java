@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.rpc.http.Json;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,16 @@ public final class JsonRpc {
      * @param budget of the client; a request that exceeds it is refused as a whole
      */
     public Optional<JsonNode> answer(String text, CallBudget budget) throws InterruptedException {
-        return answer(text, budget, (method, parameters) -> method.body().call(parameters));
+        return answer(
+                text,
+                budget,
+                (method, parameters) -> {
+                    if (method.body() instanceof Method.Pipelined pipelined) {
+                        return pipelined.begin(parameters);
+                    }
+                    JsonNode result = method.body().call(parameters);
+                    return () -> result;
+                });
     }
 
     /** The same, with every call of a method made through an invoker. */
@@ -67,7 +77,7 @@ public final class JsonRpc {
         }
         return request.isArray()
                 ? batch(version, request, invoker)
-                : single(request, invoker).map(JsonNode.class::cast);
+                : begin(request, invoker).await().map(JsonNode.class::cast);
     }
 
     /**
@@ -99,37 +109,68 @@ public final class JsonRpc {
                             "a batch holds 1 to " + MAX_BATCH + " calls, not " + requests.size()));
         }
         ArrayNode answers = Json.array();
+        List<Answer> begun = new ArrayList<>();
         for (JsonNode request : requests) {
-            single(request, invoker).ifPresent(answers::add);
+            if (!isPipelined(request)) {
+                finish(begun, answers);
+            }
+            begun.add(begin(request, invoker));
         }
+        finish(begun, answers);
         return answers.isEmpty() ? Optional.empty() : Optional.of(answers);
     }
 
-    private Optional<ObjectNode> single(JsonNode request, Invoker invoker)
-            throws InterruptedException {
-        JsonRpcVersion version = JsonRpcVersion.of(request).orElse(JsonRpcVersion.V2);
-        Optional<String> fault = fault(request);
-        if (fault.isPresent()) {
-            return Optional.of(
-                    failure(version, idOf(request), ErrorCode.INVALID_REQUEST, fault.get()));
-        }
-        ObjectNode answer = call(version, request, invoker);
-        // §4.1: who gives no id wants no answer, not even of an error. Clients of Bitcoin Core get
-        // one.
-        return request.has("id") || version == JsonRpcVersion.V1
-                ? Optional.of(answer)
-                : Optional.empty();
+    private boolean isPipelined(JsonNode request) {
+        Method method = methods.get(request.path("method").asText());
+        return method != null && method.body() instanceof Method.Pipelined;
     }
 
-    private ObjectNode call(JsonRpcVersion version, JsonNode request, Invoker invoker)
-            throws InterruptedException {
+    private static void finish(List<Answer> begun, ArrayNode answers) throws InterruptedException {
+        for (Answer answer : begun) {
+            answer.await().ifPresent(answers::add);
+        }
+        begun.clear();
+    }
+
+    /** Of a request that has begun; nothing for a notification. */
+    private interface Answer {
+        Optional<ObjectNode> await() throws InterruptedException;
+    }
+
+    private Answer begin(JsonNode request, Invoker invoker) throws InterruptedException {
+        JsonRpcVersion version = JsonRpcVersion.of(request).orElse(JsonRpcVersion.V2);
+        JsonNode id = idOf(request);
+        Optional<String> fault = fault(request);
+        if (fault.isPresent()) {
+            return () -> Optional.of(failure(version, id, ErrorCode.INVALID_REQUEST, fault.get()));
+        }
+        Method.Result result = call(request, invoker);
+        // §4.1: who gives no id wants no answer, not even of an error. Bitcoin clients get one.
+        boolean isWanted = request.has("id") || version == JsonRpcVersion.V1;
+        return () -> {
+            ObjectNode answer = await(version, id, result);
+            return isWanted ? Optional.of(answer) : Optional.empty();
+        };
+    }
+
+    private Method.Result call(JsonNode request, Invoker invoker) throws InterruptedException {
         try {
             Method method = find(request.path("method").textValue());
-            Parameters parameters =
-                    Parameters.of(method, Optional.ofNullable(request.get("params")));
-            return version.result(idOf(request), invoker.invoke(method, parameters));
+            return invoker.invoke(
+                    method, Parameters.of(method, Optional.ofNullable(request.get("params"))));
         } catch (CallException e) {
-            return version.error(idOf(request), e);
+            return () -> {
+                throw e;
+            };
+        }
+    }
+
+    private static ObjectNode await(JsonRpcVersion version, JsonNode id, Method.Result result)
+            throws InterruptedException {
+        try {
+            return version.result(id, result.await());
+        } catch (CallException e) {
+            return version.error(id, e);
         }
     }
 
@@ -187,7 +228,7 @@ public final class JsonRpc {
     /** Stands between a call and its method: may refuse the call, or replace the result. */
     @FunctionalInterface
     public interface Invoker {
-        JsonNode invoke(Method method, Parameters parameters)
+        Method.Result invoke(Method method, Parameters parameters)
                 throws CallException, InterruptedException;
     }
 

@@ -18,4 +18,23 @@ public record Method(String name, List<String> parameters, Body body) {
     public interface Body {
         JsonNode call(Parameters parameters) throws CallException, InterruptedException;
     }
+
+    /**
+     * A body that hands its work on, in order, and has a small result. Of such calls that follow each other in a batch, all
+     * begin before the first is awaited.
+     */
+    public interface Pipelined extends Body {
+        Result begin(Parameters parameters) throws CallException;
+
+        @Override
+        default JsonNode call(Parameters parameters) throws CallException, InterruptedException {
+            return begin(parameters).await();
+        }
+    }
+
+    /** Of a call that has begun. */
+    @FunctionalInterface
+    public interface Result {
+        JsonNode await() throws CallException, InterruptedException;
+    }
 }

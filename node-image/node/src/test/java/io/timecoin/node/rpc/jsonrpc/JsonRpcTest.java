@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc.CallBudget;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -216,6 +217,46 @@ class JsonRpcTest {
         assertThat(two).contains("\"result\":1", "\"result\":2");
         assertThat(last).contains("\"id\":7", "-32005", "\"reason\":\"LIMIT_EXCEEDED\"");
         assertThat(calls).hasValue(2);
+    }
+
+    @Test
+    void pipelinedCallsBeginTogetherAndEndBeforeAnyOtherCall() throws Exception {
+        List<String> order = new ArrayList<>();
+        Method.Pipelined send =
+                given -> {
+                    String word = given.text("word");
+                    order.add("begin " + word);
+                    return () -> {
+                        order.add("end " + word);
+                        return TextNode.valueOf(word);
+                    };
+                };
+        Method.Body read =
+                _ -> {
+                    order.add("read");
+                    return TextNode.valueOf("read");
+                };
+        JsonRpc served =
+                new JsonRpc(
+                        List.of(
+                                new Method("send", List.of("word"), send),
+                                new Method("read", List.of(), read)));
+
+        JsonNode answers =
+                served.answer(
+                                """
+                                [{"id":1,"method":"send","params":["a"]}, {"id":2,"method":"send"},
+                                 {"id":3,"method":"send","params":["b"]}, {"id":4,"method":"read"},
+                                 {"id":5,"method":"send","params":["c"]}]
+                                """,
+                                UNLIMITED)
+                        .orElseThrow();
+
+        assertThat(order)
+                .containsExactly(
+                        "begin a", "begin b", "end a", "end b", "read", "begin c", "end c");
+        assertThat(answers.findValuesAsText("result"))
+                .containsExactly("a", "null", "b", "read", "c");
     }
 
     private String call(String method, String params) throws Exception {

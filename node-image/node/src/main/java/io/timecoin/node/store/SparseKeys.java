@@ -1,0 +1,64 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A Bloom filter of the keys in the columns that the journal evicts to. Each payment asks these columns six times, and hardly
+ * any has a row there. Any thread may use it.
+ */
+final class SparseKeys {
+    /** Rows above which a column is not filtered until the next start: reading them would delay the first payment. */
+    static final int MOST_READ = 1_000;
+
+    private static final Set<Column> COLUMNS =
+            Set.of(Column.LOCKS, Column.PENDING, Column.FINALITY);
+
+    /** 128 kB. Bits are never cleared, so after many evictions more lookups reach the database. */
+    private static final int BITS = 1 << 20;
+
+    /** Above every txid and outpoint. */
+    private static final Bytes END = Bytes.fromHex("ff".repeat(Hash.LENGTH + Integer.BYTES + 1));
+
+    private final BitSet bits = new BitSet();
+
+    /** Whether the rows that a column had at the start are in the filter; absent before its first lookup. */
+    private final Map<Column, Boolean> isFiltered = new ConcurrentHashMap<>();
+
+    /** To be called before the row is written. */
+    void add(Column column, Bytes key) {
+        if (COLUMNS.contains(column)) {
+            set(key);
+        }
+    }
+
+    /** False only if the column has no such row now. */
+    boolean mayHave(Column column, Bytes key, RowReads rows) {
+        if (!COLUMNS.contains(column)) {
+            return true;
+        }
+        Boolean filtered = isFiltered.get(column);
+        return !(filtered == null ? read(column, rows) : filtered) || isSet(key);
+    }
+
+    private boolean read(Column column, RowReads rows) {
+        List<Bytes> keys = rows.keys(column, Bytes.EMPTY, END, MOST_READ + 1);
+        keys.forEach(this::set);
+        boolean isComplete = keys.size() <= MOST_READ;
+        isFiltered.put(column, isComplete);
+        return isComplete;
+    }
+
+    private synchronized void set(Bytes key) {
+        bits.set(Math.floorMod(key.hashCode(), BITS));
+    }
+
+    private synchronized boolean isSet(Bytes key) {
+        return bits.get(Math.floorMod(key.hashCode(), BITS));
+    }
+}

@@ -1,0 +1,159 @@
+package io.timecoin.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.Write;
+import io.timecoin.node.crypto.Bytes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No answer shows that the newest block is indexed after its commit. Without housekeeping, nothing else indexes it here. */
+class IndexBacklogTest {
+    private static final int PAYMENTS = 2 * IndexBacklog.LEAST_TRANSACTIONS;
+
+    @TempDir private Path directory;
+    private final TestChain chain = new TestChain();
+    private final TestPayments payments = new TestPayments(chain, 1);
+    private ChainStore store;
+
+    /** In format 1, which indexes each block with its commit. */
+    private ChainStore reference;
+
+    @BeforeEach
+    void open() {
+        store = open(directory.resolve("data"));
+        reference = open(directory.resolve("reference"));
+        write(payments.begin(10 * PAYMENTS));
+        Housework.migrate(store);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+        reference.close();
+    }
+
+    @Test
+    void eachKindOfReadFindsTheNewestBlock() {
+        List<BiFunction<LedgerStore, Transaction, Object>> reads =
+                List.of(
+                        (money, paid) -> money.place(paid.txid()),
+                        (money, paid) -> money.certificate(paid.txid()),
+                        (money, paid) -> money.spent(paid.spends().getFirst()),
+                        (money, paid) -> money.isSpent(paid.spends().getFirst()),
+                        (money, paid) -> money.history(receiver(paid), Optional.empty(), PAYMENTS),
+                        (money, paid) ->
+                                money.outputsOf(receiver(paid), Optional.empty(), PAYMENTS),
+                        (money, paid) -> money.asOfNow(now -> now.place(paid.txid())));
+        for (BiFunction<LedgerStore, Transaction, Object> read : reads) {
+            Transaction paid = commit().getFirst();
+
+            assertThat(read.apply(store.money(), paid))
+                    .isEqualTo(read.apply(reference.money(), paid));
+        }
+    }
+
+    @Test
+    void aStartAfterAKillIndexesTheNewestBlock() throws IOException {
+        commit();
+        commit();
+        Path killed = Crash.copy(directory.resolve("data"), directory.resolve("killed"));
+        assertThat(isUnindexed(killed)).isTrue();
+
+        try (ChainStore restarted = open(killed)) {
+            assertThat(answers(restarted)).isEqualTo(answers(reference));
+        }
+        assertThat(isUnindexed(killed)).isFalse();
+    }
+
+    @Test
+    void aReaderAtOneMomentNeverSeesHalfOfABlock() throws Exception {
+        CompletableFuture<Void> writer =
+                CompletableFuture.runAsync(
+                        () -> IntStream.range(0, 50).forEach(_ -> commit()),
+                        Thread::startVirtualThread);
+
+        do {
+            int coins =
+                    store.money()
+                            .asOfNow(now ->
+                                    payments.scripts().stream()
+                                            .mapToInt(script ->
+                                                    now.outputsOf(
+                                                                    script,
+                                                                    Optional.empty(),
+                                                                    Integer.MAX_VALUE)
+                                                            .size())
+                                            .sum());
+            assertThat(coins).isEqualTo(10 * PAYMENTS);
+        } while (!writer.isDone());
+        writer.get();
+    }
+
+    @Test
+    @Timeout(60)
+    void housekeepingIndexesWithoutAReader() throws InterruptedException {
+        try (Housekeeping _ = Housekeeping.start(store, Optional.empty())) {
+            commit();
+
+            while (isUnindexed(directory.resolve("data"))) {
+                Thread.sleep(20);
+            }
+        }
+    }
+
+    private List<Transaction> commit() {
+        List<Transaction> paid = payments.pay(PAYMENTS);
+        write(
+                payments.certify(paid, 4, 5).stream()
+                        .<Write>map(Write.KeepCertificate::new)
+                        .toList());
+        write(List.of(payments.commit(paid)));
+        return paid;
+    }
+
+    private void write(List<Write> batch) {
+        store.write(batch);
+        reference.write(batch);
+    }
+
+    private ChainStore open(Path data) {
+        return ChainStore.open(data, chain.identity());
+    }
+
+    private List<Object> answers(ChainStore asked) {
+        List<Object> answers = new ArrayList<>(LedgerAnswers.of(asked, asked.height()));
+        payments.scripts()
+                .forEach(script ->
+                        answers.add(
+                                asked.money()
+                                        .outputsOf(script, Optional.empty(), Integer.MAX_VALUE)));
+        return answers;
+    }
+
+    private static Bytes receiver(Transaction paid) {
+        return paid.outputs().getFirst().scriptPubkey();
+    }
+
+    private static boolean isUnindexed(Path data) {
+        return Database.openToRead(data.resolve("chain"))
+                .map(database -> {
+                    try (database) {
+                        return database.rows().get(Column.META, IndexBacklog.KEY).isPresent();
+                    }
+                })
+                .orElse(true);
+    }
+}
