@@ -212,7 +212,7 @@ final class LocalChain implements BlockSource, RecoveryChain {
     /**
      * Whether a block may follow the head, as consensus asks it.
      *
-     * @param known whether the form and the signatures of a transaction of this id have been checked
+     * @param known whether the form, the owners and the signatures of a transaction of this id have been checked
      */
     Validity verdict(Block block, Predicate<Hash> known) {
         return switch (check(block, known)) {

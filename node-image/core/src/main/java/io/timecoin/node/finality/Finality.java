@@ -156,9 +156,9 @@ public final class Finality {
         return pool.find(txid).filter(PendingTransaction::isCertified).isPresent();
     }
 
-    /** Whether the form and the signatures of this transaction have been checked. */
+    /** Whether the form, the owners and the signatures of this transaction have been checked. */
     public boolean isChecked(Hash txid) {
-        return pool.find(txid).isPresent();
+        return pool.find(txid).filter(pending -> !(pending.state() instanceof Waiting)).isPresent();
     }
 
     /** What this node has locked in a set that is over, for a masternode that asks. */
@@ -236,12 +236,14 @@ public final class Finality {
             Transaction transaction, PaymentSource origin, boolean relay) {
         Hash txid = transaction.txid();
         doubles.look(transaction, txid);
-        Optional<FinalityCertificate> kept = certificates.find(txid);
+        boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
+        Optional<FinalityCertificate> kept =
+                isOutsideBlocks ? certificates.findPending(txid) : certificates.find(txid);
         boolean isFinal =
                 origin == PaymentSource.CERTIFICATE
                         || kept.isPresent()
                         || early.voters(txid).size() >= chain.members().quorum();
-        if (isFinal && stored.isInBlock(txid)) {
+        if (isFinal && !isOutsideBlocks && stored.isInBlock(txid)) {
             early.take(txid);
             return new SubmissionOutcome.Accepted(txid, true);
         }

@@ -129,30 +129,41 @@ final class EventLoop {
         List<FutureTask<?>> questions = new ArrayList<>();
         long end = clock.nanoTime() + TICK_TIME.toNanos();
         for (NodeTimer timer : timers.takeDue(clock.nanoTime())) {
-            effects.addAll(machine.step(new NodeEvent.TimerFired(timer), clock.now()));
+            step(new NodeEvent.TimerFired(timer), effects);
         }
-        boolean commits = commits(effects);
         Inbox.Entry entry = first;
         for (int taken = 1; entry != null; taken++) {
             switch (entry) {
                 case Inbox.Entry.Event(NodeEvent event, Runnable handled) -> {
-                    List<NodeEffect> following = machine.step(event, clock.now());
-                    effects.addAll(following);
-                    commits |= commits(following);
+                    step(event, effects);
                     handled.run();
                 }
                 case Inbox.Entry.Question(FutureTask<?> task) -> questions.add(task);
             }
-            boolean isOver = taken == TICK_EVENTS || commits || clock.nanoTime() - end >= 0;
+            boolean isOver = stopping || taken == TICK_EVENTS || clock.nanoTime() - end >= 0;
             entry = isOver ? null : inbox.poll();
         }
         perform(effects);
         questions.forEach(FutureTask::run);
     }
 
-    /** A committed block ends the tick: the next event may ask for it, so it has to be in the store. */
+    /** Adds the effects of an event. With a committed block all are performed at once: the next event reads it from the store. */
+    private void step(NodeEvent event, List<NodeEffect> effects) {
+        List<NodeEffect> following = machine.step(event, clock.now());
+        effects.addAll(following);
+        if (commits(following)) {
+            perform(effects);
+            effects.clear();
+        }
+    }
+
     private static boolean commits(List<NodeEffect> effects) {
-        return effects.stream().anyMatch(Write.Commit.class::isInstance);
+        for (NodeEffect effect : effects) {
+            if (effect instanceof Write.Commit) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Persist, then send (consensus.md, Blocks): nothing leaves before all that its tick stores is on disk. */

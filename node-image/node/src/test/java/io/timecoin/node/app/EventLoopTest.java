@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.core.Act;
 import io.timecoin.node.core.NodeEffect;
 import io.timecoin.node.core.NodeEvent;
 import io.timecoin.node.core.NodeTimer;
 import io.timecoin.node.core.Write;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.peers.PeerEvent;
 import io.timecoin.node.stopping.StopReason;
@@ -18,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -166,6 +174,37 @@ class EventLoopTest {
         assertThat(done)
                 .containsExactly(
                         List.of(persist(closed(1))), DIAL, List.of(persist(closed(2))), DIAL);
+    }
+
+    @Test
+    void aBlockThatATimerCommitsIsStoredBeforeTheNextEvent() throws Exception {
+        Block block =
+                new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
+        Write commit =
+                new Write.Commit(
+                        new CertifiedBlock(
+                                block,
+                                new CommitCertificate(1, 0, block.hash(), Hash.ZERO, List.of())),
+                        new ChainState(1, block.hash(), 0, UtxoAccumulator.EMPTY),
+                        List.of(),
+                        Optional.empty());
+        inbox.add(closed(1));
+        start(event ->
+                switch (event) {
+                    case NodeEvent.Started() ->
+                            List.of(
+                                    new NodeEffect.Arm(
+                                            new NodeTimer.HeartbeatDue(), Duration.ZERO));
+                    case NodeEvent.TimerFired _ -> List.of(commit);
+                    default -> {
+                        done.add(event);
+                        yield List.of();
+                    }
+                });
+
+        awaitDone(2);
+
+        assertThat(done).containsExactly(List.of(commit), closed(1));
     }
 
     private static void await(CountDownLatch latch) {

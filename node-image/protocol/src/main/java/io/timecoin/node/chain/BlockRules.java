@@ -27,7 +27,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
      *
      * @param members of its height
      * @param unspent the outputs that may be spent after the tip
-     * @param known whether the form and the signatures of a transaction of this id have been checked
+     * @param known whether the form, the owners and the signatures of a transaction of this id have been checked
      */
     public BlockVerdict check(
             ChainState state,
@@ -126,7 +126,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                 block.transactions().subList(1, block.transactions().size())) {
             TransactionVerdict verdict =
                     known.test(transaction.txid())
-                            ? rules.checkInputs(transaction, after)
+                            ? rules.checkFunds(transaction, after)
                             : rules.check(transaction, after);
             switch (verdict) {
                 case TransactionVerdict.Invalid(var code, String sentence) -> {

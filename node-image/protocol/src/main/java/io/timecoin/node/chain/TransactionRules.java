@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The rules that make a spend valid: a function of the transaction, the network and the outputs that may be spent
@@ -79,27 +80,43 @@ public record TransactionRules(
 
     /** Whether every owner signed. It needs no state, so any thread may check it ahead. */
     public Optional<Invalid> faultOfSignatures(Transaction transaction) {
-        Bytes message = SpendProof.signedBytes(chainId, transaction);
-        Set<Bytes> proofs = new LinkedHashSet<>();
-        transaction.inputs().forEach(input -> proofs.add(input.scriptSig()));
-        boolean signed =
-                membership().areSigned(transaction, chainId, verifier)
-                        && proofs.stream()
-                                .allMatch(script ->
-                                        SpendProof.parse(script)
-                                                .filter(proof -> proof.holds(message, verifier))
-                                                .isPresent());
-        return signed
+        return membership().areSigned(transaction, chainId, verifier)
+                        && haveOwnersSigned(transaction)
                 ? Optional.empty()
                 : invalid(
                         Violation.BAD_SIGNATURE,
                         "a signature does not hold; sign for the network " + chainId);
     }
 
+    private boolean haveOwnersSigned(Transaction transaction) {
+        Bytes message = SpendProof.signedBytes(chainId, transaction);
+        Set<Bytes> checked = new TreeSet<>();
+        for (TxInput input : transaction.inputs()) {
+            if (checked.add(input.scriptSig())) {
+                Optional<SpendProof> proof = SpendProof.parse(input.scriptSig());
+                if (proof.isEmpty() || !proof.get().holds(message, verifier)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
     /**
      * Checks what depends on the outputs spent: their existence, their owners and the fee. The form has been checked.
      */
     public TransactionVerdict checkInputs(Transaction transaction, UtxoSource unspent) {
+        TransactionVerdict verdict = checkFunds(transaction, unspent);
+        if (verdict instanceof Valid(List<Utxo> spent, _)) {
+            return faultOfOwners(transaction, spent)
+                    .<TransactionVerdict>map(invalid -> invalid)
+                    .orElse(verdict);
+        }
+        return verdict;
+    }
+
+    /** {@link #checkInputs} for a transaction that has passed it before: an outpoint never has another owner. */
+    TransactionVerdict checkFunds(Transaction transaction, UtxoSource unspent) {
         List<Utxo> spent = new ArrayList<>();
         for (OutPoint outpoint : transaction.spends()) {
             Optional<Utxo> utxo = unspent.find(outpoint);
@@ -111,7 +128,6 @@ public record TransactionRules(
             spent.add(utxo.get());
         }
         return faultOfAmounts(transaction, spent)
-                .or(() -> faultOfOwners(transaction, spent))
                 .<TransactionVerdict>map(invalid -> invalid)
                 .orElseGet(() -> new Valid(spent, feeOf(transaction, spent)));
     }
@@ -184,10 +200,13 @@ public record TransactionRules(
     }
 
     private Optional<Invalid> faultOfMembership(Transaction transaction) {
-        return transaction.outputs().stream()
-                .flatMap(output -> membership().faultOf(output).stream())
-                .findFirst()
-                .flatMap(sentence -> invalid(Violation.BAD_MEMBERSHIP, sentence));
+        for (TxOutput output : transaction.outputs()) {
+            Optional<String> fault = membership().faultOf(output);
+            if (fault.isPresent()) {
+                return invalid(Violation.BAD_MEMBERSHIP, fault.get());
+            }
+        }
+        return Optional.empty();
     }
 
     private MembershipRules membership() {

@@ -7,11 +7,15 @@ import java.util.Optional;
 
 /**
  * A set of unspent outputs with changes that the set below does not know yet. What was found below is remembered, for it is
- * asked for several times.
+ * asked for several times; so the set below must change only as this one has.
  */
 public final class UtxoOverlay implements UtxoSource {
+    /** Outputs that are remembered beyond {@link #clear}, some 5 MB: a block asks again for what its payments spend. */
+    private static final int MOST_FOUND = 16_384;
+
     private final UtxoSource below;
-    private Map<OutPoint, Optional<Utxo>> known = new LinkedHashMap<>();
+    private Map<OutPoint, Optional<Utxo>> changed = new LinkedHashMap<>();
+    private Map<OutPoint, Optional<Utxo>> found = new LinkedHashMap<>();
 
     /** Without changes. */
     public UtxoOverlay(UtxoSource below) {
@@ -20,15 +24,21 @@ public final class UtxoOverlay implements UtxoSource {
 
     @Override
     public Optional<Utxo> find(OutPoint outpoint) {
-        return known.computeIfAbsent(outpoint, below::find);
+        return changed.containsKey(outpoint)
+                ? changed.get(outpoint)
+                : found.computeIfAbsent(outpoint, below::find);
     }
 
     /** Finds these outputs at once, so that none of them has to be looked for later. */
     public void findAhead(List<OutPoint> outpoints) {
         List<OutPoint> unknown =
-                outpoints.stream().filter(outpoint -> !known.containsKey(outpoint)).toList();
-        unknown.forEach(outpoint -> known.put(outpoint, Optional.empty()));
-        below.findAll(unknown).forEach(utxo -> known.put(utxo.outpoint(), Optional.of(utxo)));
+                outpoints.stream()
+                        .filter(outpoint ->
+                                !found.containsKey(outpoint) && !changed.containsKey(outpoint))
+                        .toList();
+        List<Utxo> outputs = below.findAll(unknown);
+        unknown.forEach(outpoint -> found.put(outpoint, Optional.empty()));
+        outputs.forEach(utxo -> found.put(utxo.outpoint(), Optional.of(utxo)));
     }
 
     @Override
@@ -40,7 +50,8 @@ public final class UtxoOverlay implements UtxoSource {
     /** Applies the changes in order. */
     public void apply(List<UtxoChange> changes) {
         for (UtxoChange change : changes) {
-            known.put(
+            found.remove(change.utxo().outpoint());
+            changed.put(
                     change.utxo().outpoint(),
                     switch (change) {
                         case UtxoChange.Created(Utxo utxo) -> Optional.of(utxo);
@@ -49,11 +60,14 @@ public final class UtxoOverlay implements UtxoSource {
         }
     }
 
-    /** Forgets everything: the set below has the changes by now. */
+    /** Forgets the changes: the set below has them by now. */
     public void clear() {
-        if (!known.isEmpty()) {
-            // To clear a map takes as long as it ever was large.
-            known = new LinkedHashMap<>();
+        // To clear a map takes as long as it ever was large.
+        if (!changed.isEmpty()) {
+            changed = new LinkedHashMap<>();
+        }
+        if (found.size() > MOST_FOUND) {
+            found = new LinkedHashMap<>();
         }
     }
 }

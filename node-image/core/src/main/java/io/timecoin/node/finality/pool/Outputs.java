@@ -24,6 +24,12 @@ public final class Outputs {
         return pool.certifiedOutput(outpoint).or(() -> chain.unspent().find(outpoint));
     }
 
+    /** True only if no block carries the transaction: its first input can still be spent. */
+    public boolean isOutsideBlocks(Transaction transaction) {
+        List<OutPoint> spends = transaction.spends();
+        return !spends.isEmpty() && available(spends.getFirst()).isPresent();
+    }
+
     /** Whether everything that the transaction spends is there. */
     public boolean areAvailable(Transaction transaction) {
         return transaction.spends().stream().allMatch(spend -> available(spend).isPresent());

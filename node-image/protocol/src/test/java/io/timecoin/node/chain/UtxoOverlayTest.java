@@ -1,0 +1,52 @@
+package io.timecoin.node.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class UtxoOverlayTest {
+    private static final Utxo COIN =
+            Utxo.of(new OutPoint(Hash.ZERO, 1), new TxOutput(1_000, Bytes.utf8("owner")));
+
+    private final Map<OutPoint, Utxo> stored = new HashMap<>();
+    private int reads;
+    private final UtxoOverlay overlay =
+            new UtxoOverlay(outpoint -> {
+                reads++;
+                return Optional.ofNullable(stored.get(outpoint));
+            });
+
+    @Test
+    void anOutputIsReadOnceForAPaymentAndItsBlock() {
+        stored.put(COIN.outpoint(), COIN);
+
+        assertThat(overlay.find(COIN.outpoint())).contains(COIN);
+        overlay.clear();
+
+        assertThat(overlay.findAll(List.of(COIN.outpoint()))).containsExactly(COIN);
+        assertThat(reads).isOne();
+    }
+
+    @Test
+    void nothingIsRememberedFromBeforeAChange() {
+        assertThat(overlay.find(COIN.outpoint())).isEmpty();
+
+        overlay.apply(List.of(new UtxoChange.Created(COIN)));
+        assertThat(overlay.find(COIN.outpoint())).contains(COIN);
+        stored.put(COIN.outpoint(), COIN);
+        overlay.clear();
+        assertThat(overlay.find(COIN.outpoint())).contains(COIN);
+
+        overlay.apply(List.of(new UtxoChange.Spent(COIN)));
+        assertThat(overlay.find(COIN.outpoint())).isEmpty();
+        stored.clear();
+        overlay.clear();
+        assertThat(overlay.find(COIN.outpoint())).isEmpty();
+    }
+}
