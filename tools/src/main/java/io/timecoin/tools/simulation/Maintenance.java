@@ -12,8 +12,10 @@ final class Maintenance {
     /** After so long a masternode knows that nobody has its yes. */
     private static final Duration SETTLED = Duration.ofSeconds(11);
 
-    /** All of the largest network, each away for two seconds at most, or one after the other of the smallest. */
-    private static final Duration ALL_THROUGH = Duration.ofSeconds(25);
+    /** Five masternodes one after the other, each away for two seconds at most and then back for a block. */
+    private static final Duration ALL_RESTARTED = Duration.ofSeconds(40);
+
+    private static final Duration WAVE_BACK = Duration.ofSeconds(25);
 
     private static final int FAULTS = 40;
 
@@ -33,7 +35,7 @@ final class Maintenance {
         Owners owners = new Owners(simulation, network, 2_000);
         owners.expectNoFaults();
         network.nodes().forEach(owners::tellToStop);
-        simulation.within(network, ALL_THROUGH, owners::areDone, "all have been stopped");
+        simulation.within(network, ALL_RESTARTED, owners::areDone, "all have been stopped");
         for (VirtualNode node : network.nodes()) {
             simulation.require(node.status().chain().missedSlots() == 0, node + " missed a slot");
         }
@@ -60,7 +62,7 @@ final class Maintenance {
             }
             simulation.within(
                     network,
-                    ALL_THROUGH,
+                    WAVE_BACK,
                     () -> network.down().isEmpty() && network.reached(network.due()),
                     "the wave is back");
             network.run(Duration.ofMillis(random.nextInt(3_000, 5_000)));

@@ -43,17 +43,32 @@ class SlowBlocksTest {
     }
 
     @Test
-    void aMasternodeWithoutAQuorumStopsAfterFiveSeconds() {
+    void aMasternodeWithoutAQuorumStopsAfterHalfAMinute() {
         runUntil(2, SOON);
         network.node(2).crash();
         network.node(3).crash();
 
         network.node(0).tellToStop(stops::add);
-        network.run(Duration.ofMillis(4_900));
+        network.run(Duration.ofMillis(29_900));
         assertThat(stops).isEmpty();
         network.run(Duration.ofSeconds(2));
 
         assertThat(stops).containsExactly(StopReason.NOT_NEEDED);
+    }
+
+    @Test
+    void shortlyBeforeABlockARestartedMasternodeCountsOnlyOnceItHasSignedIt() {
+        runUntil(3, SOON.negated());
+        network.node(3).crash();
+        network.start(network.node(3));
+        network.node(0).tellToStop(stops::add);
+
+        runUntil(3, Duration.ofSeconds(-1));
+        assertThat(isReady(network.node(3))).isTrue();
+        assertThat(stops).isEmpty();
+
+        network.run(Duration.ofSeconds(5));
+        assertThat(stops).containsExactly(StopReason.SPARED);
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class NodeCore {
         recovery = new RecoveryDriver(settings, signatures, chain, driver, finality, sync, step);
         ReadinessView readiness =
                 new ReadinessView(own, chain, peers, presence, driver, sync, finality);
-        stopping = new StopDriver(settings, chain, peers, readiness, step);
+        stopping = new StopDriver(settings, chain, peers, readiness, activity, step);
         proposals =
                 new CompactProposals(
                         finality.state().contents()::pending, finality::requestProposed, step);

@@ -27,8 +27,11 @@ import java.util.TreeSet;
 
 /** Brings questions whether somebody may stop to the other masternodes, and tells what this node sees of them. */
 final class StopDriver {
-    /** A masternode that loses its quorum for less may be a part of the next block: links break and come back. */
-    private static final Duration LINKS_COME_BACK = Duration.ofSeconds(5);
+    /** A masternode that loses its quorum for less may be a part of the next block: a broken link is dialled again after up to 15 s. */
+    private static final Duration LINKS_COME_BACK = Duration.ofSeconds(30);
+
+    /** A masternode of an earlier release is taken to sign when it has been connected for this long. */
+    private static final Duration SETTLES = Duration.ofSeconds(5);
 
     /** A chain without a block for so long after one was due stands still. */
     private static final Duration STANDS_STILL = Duration.ofMinutes(1);
@@ -38,6 +41,8 @@ final class StopDriver {
     private final LocalChain chain;
     private final PeerTable peers;
     private final ReadinessView readiness;
+    private final MemberActivity activity;
+    private final long startHeight;
     private final Step<NodeEffect> step;
     private final Stopping stopping;
 
@@ -52,12 +57,15 @@ final class StopDriver {
             LocalChain chain,
             PeerTable peers,
             ReadinessView readiness,
+            MemberActivity activity,
             Step<NodeEffect> step) {
         this.own = settings.local().signer().publicKey();
         this.genesis = settings.genesis();
         this.chain = chain;
         this.peers = peers;
         this.readiness = readiness;
+        this.activity = activity;
+        this.startHeight = chain.height();
         this.step = step;
         this.stopping = new Stopping(own);
     }
@@ -87,8 +95,7 @@ final class StopDriver {
                 .filter(status -> !status.peer().hasCapability(Capability.STOPPING))
                 .ifPresent(status -> {
                     boolean keepsUp =
-                            told >= chain.height()
-                                    && isOver(status.connectedSince(), LINKS_COME_BACK);
+                            told >= chain.height() && isOver(status.connectedSince(), SETTLES);
                     status.peer()
                             .publicKey()
                             .ifPresent(key -> take(new StopEvent.Probed(key, keepsUp)));
@@ -135,14 +142,17 @@ final class StopDriver {
             SortedSet<PublicKey> group = peer.hasCapability(Capability.STOPPING) ? asked : unaware;
             peer.publicKey().filter(chain.members()::contains).ifPresent(key -> group.add(key));
         }
-        boolean takesPart = noticePart() && readiness.hasHeardQuorum();
+        Duration untilNextBlock =
+                Duration.between(step.now(), genesis.slotTime(chain.height() + 1));
+        boolean takesPart = noticePart() && readiness.hasHeardQuorum() && canVoteIn(untilNextBlock);
         return new Surroundings(
-                chain.members(),
-                takesPart,
-                isNeeded(),
-                asked,
-                unaware,
-                Duration.between(step.now(), genesis.slotTime(chain.height() + 1)));
+                chain.members(), takesPart, isNeeded(), asked, unaware, untilNextBlock);
+    }
+
+    /** After a start a node is ready before it has the payments of the next block. A precommit shows that it has caught up. */
+    private boolean canVoteIn(Duration time) {
+        return activity.lastSignedHeight(own) > startHeight
+                || time.compareTo(Stopping.BETWEEN_BLOCKS) >= 0;
     }
 
     private boolean isNeeded() {

@@ -40,7 +40,7 @@ public final class Stopping {
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
     /** Time enough for a masternode to stop and start again before the next block. */
-    private static final Duration BETWEEN_BLOCKS = Duration.ofMinutes(1);
+    public static final Duration BETWEEN_BLOCKS = Duration.ofMinutes(1);
 
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
 
