@@ -180,10 +180,12 @@ final class Host implements AutoCloseable {
 
     /** How often its service was started. */
     long starts() {
-        return run("journalctl", "--unit=time-node", "--output=cat", "--quiet")
-                .lines()
-                .filter(line -> line.startsWith("Started "))
-                .count();
+        return log().lines().filter(line -> line.startsWith("Started ")).count();
+    }
+
+    /** Of its service, over all starts. */
+    String log() {
+        return run("journalctl", "--unit=time-node", "--output=cat", "--quiet");
     }
 
     /** Takes its power away: a masternode that is told to stop would wait until its chain can spare it. */

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 /** One chain on three machines: a network of four, two masternodes that joined it by its line, and a host. */
 final class ThreeOwners implements AutoCloseable {
     private static final int MASTERNODES = 7;
+    private static final int QUORUM = 5;
+    private static final String STOPS = " stopping because=";
+    private static final String STARTS = " chain restored ";
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Pattern ADDRESS = Pattern.compile("TIME0\\w+");
 
@@ -128,8 +133,9 @@ final class ThreeOwners implements AutoCloseable {
                 .succeeded();
     }
 
-    /** All three upgrade at one moment, under payments; the test fails if one of those is lost. */
-    void upgrade(String image, String packaged) {
+    /** All three upgrade at one moment, under payments; the test fails if one of those is lost, or the quorum. */
+    void upgrade(String image, String packaged) throws IOException {
+        Instant began = Instant.now();
         long starts = host.starts();
         List<Runnable> upgrades =
                 List.of(
@@ -143,6 +149,44 @@ final class ThreeOwners implements AutoCloseable {
         assertThat(load.succeeded().output()).containsPattern("lost +0");
         Eventually.await("the restart of the host", () -> host.starts() > starts);
         awaitAll();
+        assertQuorumStayed(began);
+    }
+
+    /** By the order of stops and starts, which a busy machine does not change. */
+    private void assertQuorumStayed(Instant since) throws IOException {
+        List<String> changes =
+                logs().stream()
+                        .flatMap(String::lines)
+                        .filter(line -> line.contains(STOPS) || line.contains(STARTS))
+                        .filter(line ->
+                                Instant.parse(line.substring(0, line.indexOf(' '))).isAfter(since))
+                        .sorted()
+                        .toList();
+        String all = String.join("\n", changes);
+        assertThat(changes)
+                .filteredOn(line -> line.contains(STOPS))
+                .as(all)
+                .hasSize(MASTERNODES)
+                .allMatch(line -> line.endsWith("SPARED"));
+        int running = MASTERNODES;
+        for (String change : changes) {
+            running += change.contains(STOPS) ? -1 : 1;
+            assertThat(running)
+                    .as("masternodes that run after %s, in%n%s", change, all)
+                    .isBetween(QUORUM, MASTERNODES);
+        }
+    }
+
+    private List<String> logs() throws IOException {
+        List<String> logs = new ArrayList<>(List.of(host.log()));
+        for (Timenet owner : List.of(founder, joiner)) {
+            try (Stream<Path> nodes = Files.list(owner.stateFolder().resolve("nodes"))) {
+                for (Path node : nodes.toList()) {
+                    logs.add(Files.readString(node.resolve("node.log")));
+                }
+            }
+        }
+        return logs;
     }
 
     private void awaitAll() {
