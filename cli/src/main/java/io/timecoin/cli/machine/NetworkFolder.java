@@ -32,6 +32,11 @@ public record NetworkFolder(Path path) {
         return StateFiles.readText(desiredFile()).map(TimeNetworkCodec::parse);
     }
 
+    /** When that was written, in milliseconds since 1970; 0 if it is not known. */
+    public long desiredAt() {
+        return desiredFile().toFile().lastModified();
+    }
+
     public void setDesired(TimeNetwork network) {
         StateFiles.writeText(desiredFile(), TimeNetworkCodec.toYaml(network));
     }

@@ -61,7 +61,8 @@ public final class Supervisor {
         LOG.info("supervisor of network {} runs", network.name());
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                followFor(safePass());
+                long desiredAt = network.desiredAt();
+                followFor(safePass(), desiredAt);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -151,9 +152,12 @@ public final class Supervisor {
         network.appendEvent(clock.instant().truncatedTo(ChronoUnit.MILLIS) + " " + text);
     }
 
-    private void followFor(Duration pause) throws InterruptedException {
+    /** Ends early when something else is wanted than at the last look. */
+    private void followFor(Duration pause, long desiredAt) throws InterruptedException {
         long end = System.nanoTime() + pause.toNanos();
-        for (long left = pause.toNanos(); left > 0; left = end - System.nanoTime()) {
+        for (long left = pause.toNanos();
+                left > 0 && network.desiredAt() == desiredAt;
+                left = end - System.nanoTime()) {
             Thread.sleep(Duration.ofNanos(Math.min(left, STEP.toNanos())));
             step();
         }

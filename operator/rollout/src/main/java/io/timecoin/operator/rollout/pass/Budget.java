@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Whose turn it is right now, so that blocks go on: never more live masternodes than quorum can spare at this moment. */
@@ -49,11 +50,17 @@ public final class Budget {
         if (waitedLong || pass.network().headSlot().isEmpty()) {
             return false;
         }
-        Instant next = pass.network().headSlot().get().plus(interval);
-        Duration left = Duration.between(pass.now(), next);
+        Duration left = untilNextBlock(pass).orElseThrow();
         Duration half = interval.dividedBy(2);
         Duration margin = half.compareTo(RESTART_TIME) < 0 ? half : RESTART_TIME;
         return left.compareTo(margin) < 0 && left.compareTo(interval.negated()) > 0;
+    }
+
+    /** Until the slot after the head opens, negative after that; nothing if no node has told its head. */
+    public static Optional<Duration> untilNextBlock(RolloutPass pass) {
+        return pass.network()
+                .headSlot()
+                .map(head -> Duration.between(pass.now(), head.plus(pass.input().blockInterval())));
     }
 
     /** The state of the quorum, e.g. {@code quorum: 3 of 4 masternodes live, needs 3; down: gold-1}. */
