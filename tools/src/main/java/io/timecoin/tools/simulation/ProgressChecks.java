@@ -18,6 +18,8 @@ final class ProgressChecks {
     /** Looks in a row at a network that is well and behind its schedule, and of which somebody stood still. */
     private long still;
 
+    private Duration redialling = Duration.ZERO;
+
     private ProgressChecks(VirtualNetwork network) {
         this.network = network;
     }
@@ -31,12 +33,25 @@ final class ProgressChecks {
         long before = height;
         height = network.lowest().height();
         boolean fine = !network.isWell() || height > before || height >= network.due();
-        still = fine ? 0 : still + 1;
+        if (fine) {
+            still = 0;
+            redialling = Duration.ZERO;
+        } else if (mayBeRedialling(network.lowest())) {
+            redialling = redialling.plus(LOOK_EVERY);
+        } else {
+            still++;
+        }
         if (still > BOUND.dividedBy(LOOK_EVERY)) {
             throw new Violation(
                     "nothing ails the network, and %s stays at height %d"
                             .formatted(network.lowest(), height));
         }
         network.after(LOOK_EVERY, this::look);
+    }
+
+    /** After a long partition the next dial is up to a whole backoff away. Only then has the fault ended for the node. */
+    private boolean mayBeRedialling(VirtualNode node) {
+        return redialling.compareTo(node.setup().longestDialWait()) < 0
+                && node.status().peers().size() < network.members().size() - 1;
     }
 }

@@ -64,6 +64,11 @@ final class VirtualSetup {
         peers = settings;
     }
 
+    /** The longest backoff with its jitter of a quarter, on the side that waits to be dialled. */
+    Duration longestDialWait() {
+        return peers.backoff().max().multipliedBy(5).dividedBy(4).plus(peers.directionGrace());
+    }
+
     void configure(SyncSettings settings) {
         sync = settings;
     }
