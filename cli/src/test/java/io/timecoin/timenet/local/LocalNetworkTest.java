@@ -12,6 +12,7 @@ import io.timecoin.cli.machine.NetworkFolder;
 import io.timecoin.cli.machine.NodeFolder;
 import io.timecoin.cli.machine.PortBlock;
 import io.timecoin.cli.machine.ProcessRecord;
+import io.timecoin.cli.machine.Processes;
 import io.timecoin.cli.machine.StateFiles;
 import io.timecoin.cli.machine.StateLock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -100,7 +101,7 @@ class LocalNetworkTest {
 
         network.takeDown(true);
 
-        assertThat(running.isAlive()).isFalse();
+        assertThat(Processes.isRunning(running.pid())).isFalse();
         assertThat(machine.directories().keptKeys()).doesNotExist();
         assertThat(folder.path()).doesNotExist();
     }
