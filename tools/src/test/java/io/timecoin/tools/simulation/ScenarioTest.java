@@ -83,6 +83,19 @@ class ScenarioTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {98, 103})
+    void anIsolatedVoterIsBackAfterTheLongestDialBackoff(long seed) {
+        run(Scenario.ISOLATED_BESIDE_A_LIAR, seed);
+    }
+
+    /** Two restarted leaders had the newest block, and were not in their round yet. */
+    @ParameterizedTest
+    @ValueSource(longs = 115)
+    void aLaterRoundDoesNotWaitForALeaderThatHasJustConnected(long seed) {
+        run(Scenario.WIDEST_WAVES, seed);
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = 16)
     void aStandbyThatMissedTheBlockThatSeatsItFetchesThatBlock(long seed) {
         run(Scenario.NEWCOMER_HANDS_LOCKS_ON, seed);

@@ -123,12 +123,12 @@ final class HeightDriver {
     }
 
     /** Does not wait for the proposals of leaders that are absent. */
-    void skipAbsentLeaders(Predicate<PublicKey> isAbsent) {
+    void skipAbsentLeaders(Predicate<ConsensusView> isAbsent) {
         if (deciding.isEmpty() || deciding.get().currentStep() != ConsensusStep.PROPOSE) {
             return;
         }
         Optional<ConsensusView> before = view();
-        before.filter(now -> isAbsent.test(now.leader()))
+        before.filter(isAbsent)
                 .ifPresent(now -> {
                     feed(new ConsensusEvent.LeaderAbsent(now.round()));
                     if (!view().equals(before)) {

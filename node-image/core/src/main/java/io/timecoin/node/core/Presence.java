@@ -1,5 +1,6 @@
 package io.timecoin.node.core;
 
+import io.timecoin.node.consensus.ConsensusView;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
@@ -7,6 +8,7 @@ import io.timecoin.node.peers.PeerInfo;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.PeersSnapshot.PeerStatus;
 import io.timecoin.node.step.Step;
+import io.timecoin.node.sync.SyncSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.NavigableMap;
@@ -25,6 +27,9 @@ final class Presence {
 
     /** Copies of one notice arrive through several relays within this time. */
     static final Duration COPIES = Duration.ofSeconds(2);
+
+    /** For so long after its start a node may wait to hear from a quorum before it takes part. */
+    private static final Duration SETTLING = SyncSettings.DEFAULT.askAtMost();
 
     /** A masternode is gone when this many of its notices in a row are missing. */
     private static final int MISSED = 3;
@@ -101,9 +106,19 @@ final class Presence {
                 .count();
     }
 
-    /** Whether a leader is gone, or has just restarted and still lacks blocks. */
-    boolean cannotPropose(PublicKey leader) {
-        return !isAtHead(leader, step.now());
+    /**
+     * Whether the leader of a round, if it is silent, is gone or may have just restarted. It then lacks blocks, or the connections and the votes that
+     * would bring it to a later round.
+     */
+    boolean cannotPropose(ConsensusView view) {
+        return !isAtHead(view.leader(), step.now())
+                || (view.round() > 0 && !isSettled(view.leader()));
+    }
+
+    private boolean isSettled(PublicKey voter) {
+        return connection(voter)
+                .filter(peer -> step.now().isAfter(peer.connectedSince().plus(SETTLING)))
+                .isPresent();
     }
 
     /** Whether a voter is there and not known to lack blocks. One block behind is a vote on its way. */

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 
 /** Brings questions whether somebody may stop to the other masternodes, and tells what this node sees of them. */
 final class StopDriver {
-    /** A masternode that loses its quorum for less may be a part of the next block: a broken link is dialled again after up to 15 s. */
+    /** A masternode that loses its quorum for less may be a part of the next block: a broken link is dialled again after up to 18 s. */
     private static final Duration LINKS_COME_BACK = Duration.ofSeconds(30);
 
     /** A masternode of an earlier release is taken to sign when it has been connected for this long. */
