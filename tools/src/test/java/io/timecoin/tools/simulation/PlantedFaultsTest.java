@@ -27,9 +27,9 @@ class PlantedFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"YES_TO_TWO, are there", "NO_GOODBYE, all have been stopped"})
-    void aMistakeInStoppingIsNoticed(ProgramFault mistake, String violation) {
-        assertThat(firstViolation(simulation -> stopWith(simulation, mistake)))
+    @CsvSource({"YES_TO_TWO, 7, are there", "NO_GOODBYE, 11, all have been stopped"})
+    void aMistakeInStoppingIsNoticed(ProgramFault mistake, int masternodes, String violation) {
+        assertThat(firstViolation(simulation -> stopWith(simulation, mistake, masternodes)))
                 .hasValueSatisfying(sentence -> assertThat(sentence).contains(violation));
     }
 
@@ -45,8 +45,8 @@ class PlantedFaultsTest {
         Environment.strangers(simulation, network);
     }
 
-    private static void stopWith(Simulation simulation, ProgramFault mistake) {
-        VirtualNetwork network = simulation.network(7);
+    private static void stopWith(Simulation simulation, ProgramFault mistake, int masternodes) {
+        VirtualNetwork network = simulation.network(masternodes);
         network.nodes().forEach(node -> node.plant(mistake));
         Maintenance.allAtOnce(simulation, network);
     }
