@@ -1,5 +1,8 @@
 package io.timecoin.node.rpc.jsonrpc;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -125,10 +128,13 @@ public final class JsonRpc {
         return method != null && method.body() instanceof Method.Pipelined;
     }
 
+    /** From the last one: answers come in order, so the thread is woken once. */
     private static void finish(List<Answer> begun, ArrayNode answers) throws InterruptedException {
-        for (Answer answer : begun) {
-            answer.await().ifPresent(answers::add);
+        Deque<ObjectNode> finished = new ArrayDeque<>();
+        for (Answer answer : begun.reversed()) {
+            answer.await().ifPresent(finished::addFirst);
         }
+        answers.addAll(finished);
         begun.clear();
     }
 
