@@ -7,6 +7,8 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.spec.NamedParameterSpec;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
 /**
  * Ed25519 (RFC 8032, pure): Amazon Corretto Crypto Provider alone signs and verifies. Safe for use by several
@@ -25,12 +27,17 @@ public final class Ed25519 implements SignatureVerifier {
 
     private static final String KEY_ALGORITHM = "EdDSA";
 
+    /** Keys that stay read in each thread: those of the largest set of voters, and of frequent payers. */
+    static final int KEPT_KEYS = 256;
+
     /** What stands before the key in X.509. */
     private static final Bytes X509_PREFIX = Bytes.fromHex("302a300506032b6570032100");
 
     private final AmazonCorrettoCryptoProvider provider;
-    private final PerThread<java.security.Signature> verifiers =
-            new PerThread<>(this::newSignature);
+
+    /** Verifiers by the key that they have read, the one that was used last at the end. */
+    private final PerThread<SequencedMap<PublicKey, java.security.Signature>> verifiers =
+            new PerThread<>(LinkedHashMap::new);
 
     /**
      * Loads the provider and tries it once, so that later a failure can only mean a bad signature.
@@ -58,11 +65,19 @@ public final class Ed25519 implements SignatureVerifier {
         if (!SignatureForm.isCanonical(key, signature)) {
             return false;
         }
+        SequencedMap<PublicKey, java.security.Signature> kept = verifiers.get();
         try {
-            java.security.Signature verifier = verifiers.get();
-            verifier.initVerify(new EncodedPublicKey(key));
+            // A verifier that throws is in an unknown state, and is not put back.
+            java.security.Signature verifier = kept.remove(key);
+            if (verifier == null) {
+                verifier =
+                        kept.size() < KEPT_KEYS ? newSignature() : kept.pollFirstEntry().getValue();
+                verifier.initVerify(new EncodedPublicKey(key));
+            }
             verifier.update(message.toArray());
-            return verifier.verify(signature.bytes().toArray());
+            boolean holds = verifier.verify(signature.bytes().toArray());
+            kept.put(key, verifier);
+            return holds;
         } catch (GeneralSecurityException e) {
             return false;
         }

@@ -8,6 +8,8 @@ import io.timecoin.node.Vectors;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,24 @@ class Ed25519Test {
 
         assertThat(signature.toHex()).isEqualTo(text(vector, "signature_hex"));
         assertThat(ed25519.verify(signer.publicKey(), message, signature)).isTrue();
+    }
+
+    @Test
+    void aKeyThatWasReadBeforeHoldsForItsOwnSignaturesAlone() {
+        List<Signer> signers =
+                IntStream.range(0, Ed25519.KEPT_KEYS + 10)
+                        .mapToObj(number ->
+                                ed25519.signer(Sha256.hash(Bytes.utf8("key " + number)).bytes()))
+                        .toList();
+        Signature foreign = ed25519.signer(seed(1)).sign(MESSAGE);
+
+        for (Signer signer :
+                Stream.concat(signers.stream(), signers.reversed().stream()).toList()) {
+            Signature own = signer.sign(MESSAGE);
+            assertThat(ed25519.verify(signer.publicKey(), MESSAGE, foreign)).isFalse();
+            assertThat(ed25519.verify(signer.publicKey(), MESSAGE, own)).isTrue();
+            assertThat(ed25519.verify(signer.publicKey(), Bytes.EMPTY, own)).isFalse();
+        }
     }
 
     @ParameterizedTest
