@@ -34,6 +34,11 @@ public record RecoveryState(
         completed = List.copyOf(completed);
     }
 
+    /** Whether it equals {@link #NONE}; asked after every event. */
+    public boolean isNone() {
+        return statement.isEmpty() && signed.isEmpty() && completed.isEmpty();
+    }
+
     /** The stored form. */
     public Bytes toBytes() {
         BincodeWriter out = new BincodeWriter().u32(VERSION);

@@ -117,7 +117,7 @@ public final class RecoveryTracker {
 
     /** An accepted recovery above the head. Until then, this node does not know the voters of higher blocks. */
     public Optional<RecoveryId> awaited() {
-        if (configured.isEmpty() && state.equals(RecoveryState.NONE)) {
+        if (configured.isEmpty() && state.isNone()) {
             return Optional.empty();
         }
         Optional<RecoveryId> signed =

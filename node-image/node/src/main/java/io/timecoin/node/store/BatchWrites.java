@@ -15,6 +15,7 @@ import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.masternode.MembershipCodec;
 import io.timecoin.node.recovery.RecoveryState;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,10 @@ final class BatchWrites {
     private final JournalWrites journal;
     private final boolean hasJournal;
     private final TransactionIndex index;
+    private final List<Write.Commit> commits = new ArrayList<>();
+    private final List<CertifiedBlock> old = new ArrayList<>();
+    private Optional<Bytes> record = Optional.empty();
+    private Optional<Long> rebuildFor = Optional.empty();
     private Optional<IndexBacklog.Entry> unindexed = Optional.empty();
 
     /**
@@ -39,7 +44,7 @@ final class BatchWrites {
         this.database = database;
         this.writes = writes;
         this.store = store;
-        this.journal = store.journalWrites(writes);
+        this.journal = store.writer().journalWrites(store, writes);
         this.hasJournal = Formats.hasJournal(format);
         this.index = TransactionIndex.of(format, directory, database.rows());
     }
@@ -57,26 +62,24 @@ final class BatchWrites {
         } else {
             journal.evictAll();
         }
-        last(batch, Write.KeepRecord.class)
-                .ifPresent(last ->
-                        writes.put(Column.CONSENSUS, StoreFiles.RECORD, last.consensusRecord()));
-        last(batch, Write.Commit.class).ifPresent(last -> putHead(last.after()));
-        List<CertifiedBlock> commits =
-                all(batch, Write.Commit.class).map(Write.Commit::block).toList();
-        List<CertifiedBlock> old =
-                adjoining(all(batch, Write.KeepOld.class).map(Write.KeepOld::block).toList());
-        putOld(old);
-        putHashes(commits, old);
-        last(batch, Write.Rebuild.class)
-                .ifPresent(last -> {
-                    writes.delete(Column.META, ChainStore.INDEXED);
-                    writes.put(Column.META, ChainStore.REBUILT_FOR, StoreCodec.key(last.height()));
-                });
+        record.ifPresent(image -> writes.put(Column.CONSENSUS, StoreFiles.RECORD, image));
+        if (!commits.isEmpty()) {
+            putHead(commits.getLast().after());
+        }
+        if (!commits.isEmpty() || !old.isEmpty()) {
+            List<CertifiedBlock> adjoining = adjoiningOld();
+            putOld(adjoining);
+            putHashes(commits.stream().map(Write.Commit::block).toList(), adjoining);
+        }
+        rebuildFor.ifPresent(height -> {
+            writes.delete(Column.META, ChainStore.INDEXED);
+            writes.put(Column.META, ChainStore.REBUILT_FOR, StoreCodec.key(height));
+        });
         return unindexed;
     }
 
     /** None if pruning has gone on since they were asked for: they would leave a gap. */
-    private List<CertifiedBlock> adjoining(List<CertifiedBlock> old) {
+    private List<CertifiedBlock> adjoiningOld() {
         return old.isEmpty() || old.getFirst().height() >= store.lowest() - 1 ? old : List.of();
     }
 
@@ -87,10 +90,6 @@ final class BatchWrites {
             }
         }
         return Optional.empty();
-    }
-
-    private static <W extends Write> Stream<W> all(List<Write> batch, Class<W> kind) {
-        return batch.stream().filter(kind::isInstance).map(kind::cast);
     }
 
     private void put(Write write) {
@@ -115,29 +114,32 @@ final class BatchWrites {
             case Write.KeepAbsences(var absences) ->
                     writes.put(Column.META, ChainStore.ABSENCES, StoreCodec.ofAbsences(absences));
             // Of these the last one counts, or all together.
-            case Write.KeepRecord _, Write.KeepOld _, Write.Rebuild _ -> {}
+            case Write.KeepRecord(Bytes image) -> record = Optional.of(image);
+            case Write.KeepOld kept -> old.add(kept.block());
+            case Write.Rebuild rebuild -> rebuildFor = Optional.of(rebuild.height());
         }
     }
 
     private void put(RecoveryState state) {
         writes.put(Column.CONSENSUS, LedgerStore.RECOVERY, state.toBytes());
-        Formats.markRecovery(database, writes, !state.equals(RecoveryState.NONE));
+        Formats.markRecovery(database, writes, !state.isNone());
     }
 
-    private void putHashes(List<CertifiedBlock> commits, List<CertifiedBlock> old) {
-        List<CertifiedBlock> added = Stream.concat(commits.stream(), old.stream()).toList();
+    private void putHashes(List<CertifiedBlock> above, List<CertifiedBlock> below) {
+        List<CertifiedBlock> added = Stream.concat(above.stream(), below.stream()).toList();
         if (!added.isEmpty()) {
             added.forEach(block -> BlockHashes.put(writes, block));
             BlockHashes.putRange(
                     writes,
-                    old.isEmpty()
+                    below.isEmpty()
                             ? store.begins()
-                            : Math.min(store.begins(), old.getLast().height()),
-                    commits.isEmpty() ? store.height() : commits.getLast().height());
+                            : Math.min(store.begins(), below.getLast().height()),
+                    above.isEmpty() ? store.height() : above.getLast().height());
         }
     }
 
     private void put(Write.Commit commit) {
+        commits.add(commit);
         Block block = commit.block().block();
         writes.put(Column.BLOCKS, StoreCodec.key(block.height()), Bincode.encode(block));
         put(commit.block().certificate());
@@ -160,15 +162,15 @@ final class BatchWrites {
     }
 
     private void putOld(List<CertifiedBlock> blocks) {
-        OldBlockWrites old = new OldBlockWrites(index, writes, store.money());
+        OldBlockWrites effects = new OldBlockWrites(index, writes, store.money());
         for (CertifiedBlock block : blocks) {
             putOld(block);
-            old.put(block.block());
+            effects.put(block.block());
             if (block.height() == 1) {
-                store.block(0).ifPresent(first -> old.putOutputs(first.block()));
+                store.block(0).ifPresent(first -> effects.putOutputs(first.block()));
             }
         }
-        old.finish();
+        effects.finish();
     }
 
     /** What it does to the outputs has been done. The certificate that is there may have more signatures. */

@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
@@ -46,10 +45,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private final Path directory;
     private final Database database;
     private final RowReads rows;
-    private final Formats formats;
     private final BlockHashes hashes;
-    private final Journal journal;
-    private final CertificatePages pages;
+    private final StoreWriter writer;
     private final IndexBacklog backlog;
     private final LedgerStore money;
 
@@ -59,19 +56,17 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     /** Lets others use the directory. */
     private final Runnable release;
 
-    /** As stored, if this process writes the store; each write needs it. */
-    private volatile OptionalInt format = OptionalInt.empty();
-
     private ChainStore(Path directory, Database database, Formats formats, Runnable release) {
         this.directory = directory;
         this.database = database;
         this.rows = database.rows();
-        this.formats = formats;
+
         this.hashes = new BlockHashes(database);
-        this.journal = Journal.read(directory, rows);
-        this.pages = new CertificatePages(directory, rows);
+        Journal journal = Journal.read(directory, rows);
+        CertificatePages pages = new CertificatePages(directory, rows);
         this.backlog = new IndexBacklog(directory, database);
         this.money = new LedgerStore(directory, rows, journal, pages, backlog);
+        this.writer = new StoreWriter(directory, database, formats, journal, pages, backlog);
         this.release = release;
     }
 
@@ -103,7 +98,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     private ChainStore prepare(Genesis genesis) {
-        format = OptionalInt.of(Formats.of(directory, database));
+        writer.takeOver();
         new ChainCheck(directory, this).head();
         consensusRecord();
         if (isIndexed()) {
@@ -145,47 +140,24 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     /** Writes all of the batch or nothing; it is on the disk when this returns. */
     public void write(List<Write> batch) {
         if (BatchWrites.last(batch, Write.KeepOld.class).isEmpty()) {
-            put(batch);
+            writer.write(this, batch);
             return;
         }
         synchronized (oldBlocks) {
-            put(batch);
+            writer.write(this, batch);
         }
     }
 
-    private void put(List<Write> batch) {
-        Optional<Write.Commit> last = BatchWrites.last(batch, Write.Commit.class);
-        if (last.isEmpty()) {
-            var _ = putRows(batch);
-            return;
-        }
-        backlog.commit(() -> putRows(batch));
-        moveOn(new Formats.Occasion.BlockStored(last.get().block().block().header().version()));
-    }
-
-    private Optional<IndexBacklog.Entry> putRows(List<Write> batch) {
-        return database.writeAndReturn(
-                writes -> new BatchWrites(directory, database, writes, this, format()).put(batch));
+    StoreWriter writer() {
+        return writer;
     }
 
     IndexBacklog backlog() {
         return backlog;
     }
 
-    void moveOn(Formats.Occasion occasion) {
-        if (format() < formats.newest()) {
-            formats.moveOn(directory, database, occasion);
-            format = OptionalInt.of(Formats.of(directory, database));
-        }
-    }
-
-    JournalWrites journalWrites(RowWrites writes) {
-        long awaited = number(INDEXED, "the indexed height").orElseGet(this::height) + 1;
-        return new JournalWrites(journal, pages, rows, writes, awaited);
-    }
-
     int format() {
-        return format.orElseGet(() -> Formats.of(directory, database));
+        return writer.format();
     }
 
     /** Starts to move what was written from memory to files. */
@@ -275,7 +247,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      * fails).
      */
     public void finalizeVersion(String version) {
-        moveOn(new Formats.Occasion.RolloutComplete());
+        writer.moveOn(new Formats.Occasion.RolloutComplete());
         StoreFiles.finalizeVersion(database, version);
     }
 
@@ -361,8 +333,11 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Whether all that follows from the blocks is there; a version before did not keep all of it. */
     private boolean isIndexed() {
-        Optional<Long> height = head().map(ChainState::height);
-        return height.equals(number(INDEXED, "the indexed height"));
+        return head().map(ChainState::height).equals(indexedHeight());
+    }
+
+    Optional<Long> indexedHeight() {
+        return number(INDEXED, "the indexed height");
     }
 
     /**

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,12 +146,9 @@ final class Journal {
 
     /** The oldest row that still holds anything; those below it are not needed. */
     synchronized long oldestRow() {
-        return LongStream.of(
-                        oldestRow(locks),
-                        oldestRow(transactions),
-                        oldestRow(unsealed),
-                        oldestRow(pages))
-                .reduce(lastRow + 1, Math::min);
+        long ofPayments = Math.min(oldestRow(locks), oldestRow(transactions));
+        long ofCertificates = Math.min(oldestRow(unsealed), oldestRow(pages));
+        return Math.min(lastRow + 1, Math.min(ofPayments, ofCertificates));
     }
 
     private static long oldestRow(SequencedMap<?, ? extends Held<?>> map) {

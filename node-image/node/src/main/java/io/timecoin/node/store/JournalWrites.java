@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.Gatherers;
 
 /**
  * What one atomic write does to the {@link Journal}: it adds a row, seals certificates into pages, deletes the rows that blocks
@@ -27,6 +26,9 @@ final class JournalWrites {
 
     /** Bytes of transactions above which the oldest are evicted: three full blocks. */
     static final long MAX_BYTES = 12_000_000;
+
+    /** Certificates of one write that get a page at once, and so are not written twice. Fewer would share too few signatures. */
+    static final int OWN_PAGE = 32;
 
     private final Journal journal;
     private final CertificatePages pages;
@@ -104,18 +106,28 @@ final class JournalWrites {
 
     /** Fills pages while at least so many certificates are in none. */
     private void seal(int least) {
-        certified.values().stream()
-                .gather(Gatherers.windowFixed(CertificatePage.CAPACITY))
-                .forEach(window -> add(new JournalEntry.Certified(window)));
+        List<FinalityCertificate> kept = List.copyOf(certified.values());
         certified.clear();
-        while (journal.unsealedCount() >= least) {
-            List<FinalityCertificate> page = journal.unsealed(CertificatePage.CAPACITY);
-            page.forEach(certificate -> sealed.put(certificate.txid(), certificate));
-            add(
-                    new JournalEntry.Sealed(
-                            pages.add(writes, awaited, page),
-                            page.stream().map(FinalityCertificate::txid).toList()));
+        for (int from = 0; from < kept.size(); from += CertificatePage.CAPACITY) {
+            List<FinalityCertificate> window =
+                    kept.subList(from, Math.min(from + CertificatePage.CAPACITY, kept.size()));
+            if (window.size() >= OWN_PAGE) {
+                seal(window);
+            } else {
+                add(new JournalEntry.Certified(window));
+            }
         }
+        while (journal.unsealedCount() >= least) {
+            seal(journal.unsealed(CertificatePage.CAPACITY));
+        }
+    }
+
+    private void seal(List<FinalityCertificate> page) {
+        page.forEach(certificate -> sealed.put(certificate.txid(), certificate));
+        add(
+                new JournalEntry.Sealed(
+                        pages.add(writes, awaited, page),
+                        page.stream().map(FinalityCertificate::txid).toList()));
     }
 
     /** Ends the write. */
@@ -144,6 +156,9 @@ final class JournalWrites {
     }
 
     private void evictBelow(long oldest) {
+        if (journal.oldestRow() >= oldest) {
+            return;
+        }
         Journal.Evicted evicted = journal.evictBelow(oldest);
         StoreFiles.keep(writes, evicted.promises());
         evicted.certificates().values().forEach(this::putWhole);

@@ -12,7 +12,7 @@ public final class Housework {
     }
 
     static void beginMigration(ChainStore store) {
-        store.moveOn(new Formats.Occasion.BlockStored(RuleSet.THIRD.number()));
+        store.writer().moveOn(new Formats.Occasion.BlockStored(RuleSet.THIRD.number()));
     }
 
     public static void migrate(ChainStore store) {

@@ -71,6 +71,28 @@ class JournalTest {
         store.close();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            ints = {
+                JournalWrites.OWN_PAGE - 1,
+                JournalWrites.OWN_PAGE,
+                CertificatePage.CAPACITY + 1
+            })
+    void theCertificatesOfOneWriteSurviveAKillAndReplaceEarlierOnes(int count) throws IOException {
+        try (ChainStore store = journaled(200)) {
+            List<Transaction> paid = payments.pay(count);
+            store.write(lock(paid, 1));
+            store.write(certify(paid.subList(0, 3)));
+
+            store.write(certify(paid));
+
+            Crash.copy(directory.resolve("data"), directory.resolve("killed"));
+        }
+        try (ChainStore restarted = open("killed")) {
+            assertAsModel(restarted.money());
+        }
+    }
+
     private List<Write> randomBatch(Random random) {
         List<Write> batch = new ArrayList<>();
         for (int parts = 1 + random.nextInt(3); parts > 0; parts--) {

@@ -3,8 +3,10 @@ package io.timecoin.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.Write;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +45,26 @@ class PaymentSizeTest {
 
             long each = (bytes("after") - before) / ((long) blocks * perBlock);
             assertThat(each).isBetween(stated * 97 / 100, stated * 103 / 100);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 500", "100, 2500"})
+    void theSmallestPagesStayWithinTheLimitForBatchesOfEight(int masternodes, long limit) {
+        try (ChainStore store = ChainStore.open(directory.resolve("data"), chain.identity())) {
+            store.write(payments.begin(COINS));
+            Housework.migrate(store);
+            pay(store, 3, COINS / 2, masternodes, 8);
+            long before = bytes("before");
+            List<Transaction> paid = payments.pay(COINS);
+
+            payments.certify(paid, masternodes, 8).stream()
+                    .<Write>map(Write.KeepCertificate::new)
+                    .gather(Gatherers.windowFixed(JournalWrites.OWN_PAGE))
+                    .forEach(store::write);
+            store.write(List.of(payments.commit(paid)));
+
+            assertThat((bytes("after") - before) / COINS).isLessThan(limit);
         }
     }
 
