@@ -73,6 +73,11 @@ enum Column {
                 OWNER_HISTORY);
     }
 
+    /** Where format 2 finds the payments and outputs that clients ask for. */
+    static List<Column> indexes() {
+        return List.of(OWNERS, PLACES, SPENDERS, OWNER_HISTORY);
+    }
+
     /** What the key has signed, besides the journal: no reset and no rebuild may lose it. */
     static List<Column> promises() {
         return List.of(CONSENSUS, LOCKS, PENDING);

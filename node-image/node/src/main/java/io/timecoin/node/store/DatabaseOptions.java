@@ -55,6 +55,12 @@ final class DatabaseOptions implements AutoCloseable {
     /** Each level is so many times the one before. Keys are hashes, so a file that moves down rewrites as many. */
     private static final int LEVEL_GROWTH = 4;
 
+    /**
+     * New files of an index at which they are merged into its first level, which is rewritten each time. No payment waits for
+     * a read of an index, so it may look into three times as many as usual.
+     */
+    private static final int NEW_INDEX_FILES = 12;
+
     /** Bytes by which a write buffer grows; most columns of a resting node need one piece. */
     private static final long BUFFER_PIECE = 128L << 10;
 
@@ -95,6 +101,7 @@ final class DatabaseOptions implements AutoCloseable {
     private final BloomFilter filter = new BloomFilter(BLOOM_BITS);
     private final DBOptions database;
     private final ColumnFamilyOptions column;
+    private final ColumnFamilyOptions index;
     private final ReadOptions reading = new ReadOptions();
     private final WriteOptions writing;
 
@@ -158,6 +165,7 @@ final class DatabaseOptions implements AutoCloseable {
                     .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER)
                     .setMemtableWholeKeyFiltering(true);
         }
+        index = new ColumnFamilyOptions(column).setLevel0FileNumCompactionTrigger(NEW_INDEX_FILES);
     }
 
     /** Without a log that was closed, a database does not open. The one option that the Java API sets by its name alone. */
@@ -203,7 +211,10 @@ final class DatabaseOptions implements AutoCloseable {
     }
 
     ColumnFamilyDescriptor descriptor(String family) {
-        return new ColumnFamilyDescriptor(family.getBytes(StandardCharsets.UTF_8), column);
+        boolean isIndex =
+                Column.indexes().stream().map(Column::familyName).anyMatch(family::equals);
+        return new ColumnFamilyDescriptor(
+                family.getBytes(StandardCharsets.UTF_8), isIndex ? index : column);
     }
 
     DBOptions database() {
@@ -224,6 +235,7 @@ final class DatabaseOptions implements AutoCloseable {
         writing.close();
         reading.close();
         column.close();
+        index.close();
         database.close();
         filter.close();
         cache.close();
