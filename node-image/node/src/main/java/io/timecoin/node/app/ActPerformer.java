@@ -5,6 +5,7 @@ import io.timecoin.node.core.NodeReport;
 import io.timecoin.node.log.NodeLog;
 import io.timecoin.node.metrics.NodeMetrics;
 import io.timecoin.node.rpc.NodeNotices;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -19,11 +20,16 @@ record ActPerformer(
         Submissions submissions,
         RecoveryRequests recoveryRequests,
         OldGarbage garbage)
-        implements Consumer<Act> {
+        implements Consumer<List<Act>> {
     @Override
-    public void accept(Act act) {
+    public void accept(List<Act> acts) {
+        sockets.perform(acts);
+        acts.forEach(this::tell);
+    }
+
+    private void tell(Act act) {
         switch (act) {
-            case Act.OnSockets onSockets -> sockets.perform(onSockets);
+            case Act.OnSockets _ -> {}
             case Act.Answer(long ticket, var outcome) -> submissions.answer(ticket, outcome);
             case Act.RecoveryAnswered(long ticket, var answer) ->
                     recoveryRequests.answer(ticket, answer);

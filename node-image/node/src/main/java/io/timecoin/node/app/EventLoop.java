@@ -36,7 +36,7 @@ final class EventLoop {
     private final Timers<NodeTimer> timers = new Timers<>();
     private final StateMachine machine;
     private final Consumer<List<Write>> store;
-    private final Consumer<Act> acts;
+    private final Consumer<List<Act>> acts;
     private final Inbox inbox;
     private final LoopClock clock;
     private volatile boolean stopping;
@@ -59,12 +59,12 @@ final class EventLoop {
 
     /**
      * @param store writes a batch so that it is on disk when the call returns
-     * @param acts does what others notice
+     * @param acts does what others notice, all of a tick at once and in order
      */
     EventLoop(
             StateMachine machine,
             Consumer<List<Write>> store,
-            Consumer<Act> acts,
+            Consumer<List<Act>> acts,
             Inbox inbox,
             LoopClock clock) {
         this.machine = machine;
@@ -172,10 +172,11 @@ final class EventLoop {
         if (!batch.isEmpty()) {
             store.accept(batch);
         }
+        List<Act> due = new ArrayList<>();
         for (NodeEffect effect : effects) {
             switch (effect) {
                 case Write _ -> {}
-                case Act act -> acts.accept(act);
+                case Act act -> due.add(act);
                 case NodeEffect.Arm(NodeTimer timer, Duration delay) ->
                         timers.arm(timer, delay, clock.nanoTime());
                 case NodeEffect.Stop _ -> stopping = true;
@@ -185,5 +186,6 @@ final class EventLoop {
                 }
             }
         }
+        acts.accept(due);
     }
 }

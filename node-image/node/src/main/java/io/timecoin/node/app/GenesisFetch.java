@@ -86,7 +86,10 @@ final class GenesisFetch {
             new EventLoop(
                             search::step,
                             _ -> {},
-                            act -> perform(act, sockets, log),
+                            acts -> {
+                                sockets.perform(acts);
+                                acts.forEach(act -> report(act, log));
+                            },
                             gateway.inbox(),
                             clock)
                     .run();
@@ -94,9 +97,9 @@ final class GenesisFetch {
         }
     }
 
-    private static void perform(Act act, SocketActs sockets, NodeLog log) {
+    private static void report(Act act, NodeLog log) {
         switch (act) {
-            case Act.OnSockets onSockets -> sockets.perform(onSockets);
+            case Act.OnSockets _ -> {}
             case NodeReport report -> log.write(report);
             // There are no clients yet.
             case Act.Answer _, Act.RecoveryAnswered _, Act.Notify _ -> {}

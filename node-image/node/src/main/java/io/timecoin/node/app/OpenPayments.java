@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
  * only wait on the links, and the votes for blocks behind them. Any thread may use it.
  */
 final class OpenPayments {
-    /** Payments on their way at once: at 1,500 a second over four nodes, those of 170 ms. */
-    static final int MOST = 64;
+    /** Payments on their way at once: at 2,000 a second over four nodes, those of 250 ms. */
+    static final int MOST = 128;
 
     /** Whatever is not final by then may never be, as two payments with one coin are, and keeps no room. */
     static final Duration KEPT_FOR = Duration.ofSeconds(5);

@@ -2,10 +2,25 @@ package io.timecoin.node.app;
 
 import io.timecoin.node.core.Act;
 import io.timecoin.node.net.PeerNetwork;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Does on the sockets what peers are to notice; nothing here waits. */
 record SocketActs(PeerNetwork network) {
-    void perform(Act.OnSockets act) {
+    /** Performs those of the acts that are on sockets, in order. */
+    void perform(List<Act> acts) {
+        List<Act.OnSockets> own = new ArrayList<>();
+        for (Act act : acts) {
+            if (act instanceof Act.OnSockets onSockets) {
+                own.add(onSockets);
+            }
+        }
+        if (!own.isEmpty()) {
+            network.together(() -> own.forEach(this::perform));
+        }
+    }
+
+    private void perform(Act.OnSockets act) {
         switch (act) {
             case Act.Send(var to, var message) -> network.sendAll(to, message);
             case Act.Dial(var address) -> network.dial(address);

@@ -15,6 +15,7 @@ import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.MessageCodec;
 import io.timecoin.node.wire.Parsed;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,8 +25,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One socket, from open to closed, with one writer and one close path. Used by the network's thread alone. */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
-    /** Messages at which reading goes on. */
-    private static final int RESUME_AT = PeerNetwork.MAX_UNHANDLED / 2;
+    /** The weight of a message that waits for the node; that of a small payment is 1. */
+    private static final int WEIGHT =
+            PeerNetwork.MAX_UNHANDLED_PAYMENTS / PeerNetwork.MAX_UNHANDLED;
+
+    /** Bytes of a message with a small payment: one or two signatures to check. */
+    private static final int SMALL_PAYMENT_BYTES = 512;
+
+    /** Weight at which reading goes on. */
+    private static final int RESUME_AT = PeerNetwork.MAX_UNHANDLED_PAYMENTS / 2;
 
     /**
      * Messages that are encrypted and written together, for under load a tick sends many. In the clear each goes by
@@ -242,13 +250,18 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         connections.figures().addParsing(System.nanoTime() - started);
         switch (parsed) {
             case Parsed.Ok ok -> {
-                if (unhandled.incrementAndGet() >= PeerNetwork.MAX_UNHANDLED) {
+                int weight =
+                        ok.message() instanceof TransactionBroadcast
+                                        && line.length <= SMALL_PAYMENT_BYTES
+                                ? 1
+                                : WEIGHT;
+                if (unhandled.addAndGet(weight) >= PeerNetwork.MAX_UNHANDLED_PAYMENTS) {
                     full = true;
                     // Those that were handled before that did not see it.
                     full = unhandled.get() > RESUME_AT;
                     applyReading();
                 }
-                listener.messageReceived(id, ok.message(), this::onHandled);
+                listener.messageReceived(id, ok.message(), () -> onHandled(weight));
             }
             case Parsed.Refused refused ->
                     listener.lineRefused(id, refused.fault(), refused.detail());
@@ -256,8 +269,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** By the thread that handled the message. */
-    private void onHandled() {
-        if (unhandled.decrementAndGet() == RESUME_AT && full) {
+    private void onHandled(int weight) {
+        int left = unhandled.addAndGet(-weight);
+        if (left <= RESUME_AT && left + weight > RESUME_AT && full) {
             try {
                 channel.eventLoop().execute(this::readOn);
             } catch (RejectedExecutionException stopped) {

@@ -45,6 +45,9 @@ public final class PeerNetwork {
      */
     public static final int MAX_UNHANDLED = 16;
 
+    /** The same for small payments, which cost little: to pause reading for a few of them would cost more. */
+    public static final int MAX_UNHANDLED_PAYMENTS = 128;
+
     private static final int BACKLOG = 512;
     private static final long SHUTDOWN_MILLIS = 2_000;
 
@@ -118,6 +121,14 @@ public final class PeerNetwork {
     public void dial(PeerAddress address) {
         // Looking up a name may block for seconds.
         Thread.ofVirtual().name("resolve").start(() -> resolveAndConnect(address));
+    }
+
+    /**
+     * Makes several calls of this object on the network's thread, which then wakes once and writes once to each encrypted
+     * connection. They must not wait.
+     */
+    public void together(Runnable calls) {
+        onLoop(calls);
     }
 
     /** Queues a message for one peer; without effect once the connection is closed. */

@@ -64,7 +64,8 @@ class EventLoopTest {
     private Function<NodeEvent, List<NodeEffect>> machine = event -> List.of();
     private final Inbox inbox = new Inbox(() -> done.add("pause"), () -> done.add("resume"));
     private final EventLoop loop =
-            new EventLoop((event, now) -> machine.apply(event), done::add, done::add, inbox, clock);
+            new EventLoop(
+                    (event, now) -> machine.apply(event), done::add, done::addAll, inbox, clock);
     private final Thread owner =
             Thread.ofPlatform()
                     .uncaughtExceptionHandler((_, e) -> failure.set(e))
@@ -287,7 +288,7 @@ class EventLoopTest {
                         batch -> {
                             throw new IllegalStateException("disk full");
                         },
-                        done::add,
+                        done::addAll,
                         inbox,
                         LoopClock.system());
 

@@ -3,6 +3,7 @@ package io.timecoin.node.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.net.RecordingListener.Heard.Closed;
 import io.timecoin.node.net.RecordingListener.Heard.Opened;
 import io.timecoin.node.peers.ConnectionId;
@@ -11,6 +12,8 @@ import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.MessageCodec;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.node.wire.WireLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -121,6 +124,30 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
             heard.workOff();
             for (int i = PeerNetwork.MAX_UNHANDLED; i < 1_000; i++) {
                 assertThat(heard.nextMessage()).isEqualTo(new Ping(1, 2));
+            }
+        }
+    }
+
+    @Test
+    void moreSmallPaymentsOfAPeerMayWaitThanOtherMessages() throws Exception {
+        Message payment = new TransactionBroadcast(new Transaction(1, List.of(), List.of(), 0, 0));
+        String line = new String(new MessageCodec().encode(payment), UTF_8);
+        heard.beBusy();
+        try (Socket flood = dial();
+                Socket other = dial()) {
+            write(flood, (line + "\n").repeat(500));
+            heard.next(Opened.class);
+            heard.next(Opened.class);
+            for (int i = 0; i < PeerNetwork.MAX_UNHANDLED_PAYMENTS; i++) {
+                assertThat(heard.nextMessage()).isEqualTo(payment);
+            }
+
+            write(other, "\"GetPeers\"\n");
+
+            assertThat(heard.nextMessage()).as("nothing else in between").isEqualTo(new GetPeers());
+            heard.workOff();
+            for (int i = PeerNetwork.MAX_UNHANDLED_PAYMENTS; i < 500; i++) {
+                assertThat(heard.nextMessage()).isEqualTo(payment);
             }
         }
     }

@@ -21,7 +21,7 @@ public record Method(String name, List<String> parameters, Body body) {
 
     /**
      * A body that hands its work on, in order, and has a small result. Of such calls that follow each other in a batch, all
-     * begin before the first is awaited.
+     * begin before any is awaited.
      */
     public interface Pipelined extends Body {
         Result begin(Parameters parameters) throws CallException;

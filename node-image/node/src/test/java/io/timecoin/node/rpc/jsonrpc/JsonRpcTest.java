@@ -254,7 +254,7 @@ class JsonRpcTest {
 
         assertThat(order)
                 .containsExactly(
-                        "begin a", "begin b", "end a", "end b", "read", "begin c", "end c");
+                        "begin a", "begin b", "end b", "end a", "read", "begin c", "end c");
         assertThat(answers.findValuesAsText("result"))
                 .containsExactly("a", "null", "b", "read", "c");
     }
