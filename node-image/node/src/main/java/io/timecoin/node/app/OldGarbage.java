@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 /**
  * Has all garbage collected when the heap has grown. What is under way for a block or two reaches the old generation,
  * and Java looks at that only when the heap is full: a hundred megabytes of garbage would stay with the node.
- * While payments flow it collects nothing, because they would wait for the pause.
+ * While payments flow it collects only shortly before Java would, because they wait for the pause.
  */
 final class OldGarbage {
     /** Bytes that a syncing node lets gather. */
@@ -14,6 +14,9 @@ final class OldGarbage {
 
     /** Bytes that a resting node lets gather, where nobody waits for the pause. */
     static final long AT_REST = 6L << 20;
+
+    /** Bytes of heap above which payments have to bear a pause: the whole heap of 160 MiB would make a node take over 300 MB. */
+    static final long NEARLY_FULL = 120L << 20;
 
     private final Runnable collector;
     private final Runnable releaseBuffers;
@@ -39,7 +42,7 @@ final class OldGarbage {
     void notice(NodeReport report) {
         switch (report) {
             case NodeReport.BlockSynced _ -> syncing();
-            case NodeReport.BlockCommitted _ when hadPayments -> hadPayments = false;
+            case NodeReport.BlockCommitted _ when hadPayments -> paying();
             case NodeReport.BlockCommitted _, NodeReport.SyncFinished _ -> resting();
             default -> {}
         }
@@ -48,6 +51,13 @@ final class OldGarbage {
     /** A transaction or an output has changed. */
     void changed() {
         hadPayments = true;
+    }
+
+    private void paying() {
+        hadPayments = false;
+        if (heap.getAsLong() > Math.max(NEARLY_FULL, afterLast + AT_WORK)) {
+            collect();
+        }
     }
 
     private void syncing() {

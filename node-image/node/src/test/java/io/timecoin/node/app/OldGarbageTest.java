@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class OldGarbageTest {
-    private final long alive = 10L << 20;
+    private long alive = 10L << 20;
     private long heap = alive;
     private int collections;
     private int releases;
@@ -24,6 +24,27 @@ class OldGarbageTest {
         emptyBlock();
         assertThat(collections).isOne();
         assertThat(releases).isOne();
+    }
+
+    @Test
+    void aHeapThatIsNearlyFullIsCollectedAfterABlockWithPayments() {
+        heap = OldGarbage.NEARLY_FULL + 1;
+
+        blockWithPayments();
+
+        assertThat(collections).isOne();
+        assertThat(releases).isZero();
+    }
+
+    @Test
+    void aHeapThatIsNearlyFullOfLivePaymentsIsNotCollectedAfterEachBlock() {
+        alive = OldGarbage.NEARLY_FULL + 1;
+        heap = alive;
+
+        blockWithPayments();
+        blockWithPayments();
+
+        assertThat(collections).isOne();
     }
 
     @Test
