@@ -34,9 +34,9 @@ final class Announcements {
                 new FinalityNotice.Finalized(
                         pending.transaction(), pending.votes(), chain.members().size()));
         tellInputs(pending);
-        Utxo.createdBy(pending.transaction())
-                .forEach(utxo ->
-                        tell(utxo.outpoint(), new UtxoState.Unspent(), pending.transaction()));
+        for (Utxo utxo : Utxo.createdBy(pending.transaction())) {
+            tell(utxo.outpoint(), new UtxoState.Unspent(), pending.transaction());
+        }
     }
 
     void confirmed(Transaction transaction, Block block) {
@@ -44,7 +44,7 @@ final class Announcements {
         UtxoState spent =
                 new UtxoState.Confirmed(
                         transaction.txid(), block.height(), block.header().timestamp());
-        transaction.spends().forEach(outpoint -> tell(outpoint, spent, transaction));
+        tellInputs(transaction, spent);
     }
 
     /** It is in the pool no more. */
@@ -61,10 +61,13 @@ final class Announcements {
     }
 
     private void tellInputs(PendingTransaction pending) {
-        UtxoState state = pending.stateOfInputs(chain.members().size());
-        pending.transaction()
-                .spends()
-                .forEach(outpoint -> tell(outpoint, state, pending.transaction()));
+        tellInputs(pending.transaction(), pending.stateOfInputs(chain.members().size()));
+    }
+
+    private void tellInputs(Transaction transaction, UtxoState state) {
+        for (OutPoint outpoint : transaction.spends()) {
+            tell(outpoint, state, transaction);
+        }
     }
 
     private void tell(OutPoint outpoint, UtxoState state, Transaction cause) {

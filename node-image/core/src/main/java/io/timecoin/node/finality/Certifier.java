@@ -17,7 +17,7 @@ import io.timecoin.node.finality.pool.Pool;
 import io.timecoin.node.step.Step;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
+import java.util.Optional;
 
 /** Moves a mempool transaction through its {@link PendingState}s, and out of the mempool. */
 final class Certifier {
@@ -62,7 +62,8 @@ final class Certifier {
      * a chain may be as long as the mempool.
      */
     void advance(PendingTransaction first) {
-        Deque<PendingTransaction> open = new ArrayDeque<>(List.of(first));
+        Deque<PendingTransaction> open = new ArrayDeque<>(1);
+        open.add(first);
         while (!open.isEmpty()) {
             PendingTransaction pending = open.remove();
             if (!pending.isCertified() && pool.find(pending.txid()).isPresent()) {
@@ -92,9 +93,13 @@ final class Certifier {
             checkInputs(pending, waiting);
         }
         if (pending.state() instanceof Valid valid) {
-            pending.proof(chain.set(), chain.members().quorum())
-                    .ifPresentOrElse(
-                            proof -> certify(pending, valid, proof), () -> approvals.wish(pending));
+            Optional<FinalityCertificate> proof =
+                    pending.proof(chain.set(), chain.members().quorum());
+            if (proof.isPresent()) {
+                certify(pending, valid, proof.get());
+            } else {
+                approvals.wish(pending);
+            }
         }
     }
 

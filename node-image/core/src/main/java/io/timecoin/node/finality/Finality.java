@@ -316,7 +316,9 @@ public final class Finality {
                 }
             }
         }
-        early.question(lacking, own.map(Signer::publicKey)).ifPresent(step::add);
+        if (!lacking.isEmpty()) {
+            early.question(lacking, own.map(Signer::publicKey)).ifPresent(step::add);
+        }
     }
 
     /** A certificate decides between rivals, whichever came first. */
@@ -349,17 +351,23 @@ public final class Finality {
             early.take(txid);
             handover.forget(transaction);
             pool.find(txid).ifPresent(certifier::forget);
-            pool.rivals(txid, transaction.spends())
-                    .forEach(rival -> certifier.drop(rival, "an input was spent by " + txid));
-            transaction.spends().forEach(locks::spent);
+            for (PendingTransaction rival : pool.rivals(txid, transaction.spends())) {
+                certifier.drop(rival, "an input was spent by " + txid);
+            }
+            for (OutPoint outpoint : transaction.spends()) {
+                locks.spent(outpoint);
+            }
             announcements.confirmed(transaction, block);
         }
         // First of all: no approval of the set before may be counted in the next one.
         if (chain.set() != set) {
             beginSet();
         }
-        spends.forEach(
-                transaction -> pool.childrenOf(transaction.txid()).forEach(certifier::advance));
+        for (Transaction transaction : spends) {
+            for (PendingTransaction child : pool.childrenOf(transaction.txid())) {
+                certifier.advance(child);
+            }
+        }
     }
 
     /** Approvals count in one set only: what is in no block needs those of the next. */

@@ -10,6 +10,7 @@ import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -116,15 +117,18 @@ public final class PeerTable {
 
     /** All ready connections, one for each peer, in the order of their opening. */
     public List<ConnectionId> ready() {
-        return sessions.ready().stream().map(session -> session.id).toList();
+        return ready(_ -> true);
     }
 
     /** Those of such peers. */
     public List<ConnectionId> ready(Predicate<PeerInfo> which) {
-        return sessions.ready().stream()
-                .filter(session -> session.peer.filter(which).isPresent())
-                .map(session -> session.id)
-                .toList();
+        List<ConnectionId> found = new ArrayList<>();
+        for (Session session : sessions.ready()) {
+            if (session.peer.filter(which).isPresent()) {
+                found.add(session.id);
+            }
+        }
+        return List.copyOf(found);
     }
 
     /** The peer has the block of this height. */

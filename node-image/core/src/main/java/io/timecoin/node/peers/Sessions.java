@@ -3,6 +3,7 @@ package io.timecoin.node.peers;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.Session.Phase;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -66,6 +67,12 @@ final class Sessions {
 
     /** Connections that can be sent to, in the order of their opening. */
     List<Session> ready() {
-        return all.values().stream().filter(session -> session.phase == Phase.READY).toList();
+        List<Session> ready = new ArrayList<>(all.size());
+        for (Session session : all.values()) {
+            if (session.phase == Phase.READY) {
+                ready.add(session);
+            }
+        }
+        return ready;
     }
 }

@@ -22,7 +22,7 @@ public final class Bincode {
     private Bincode() {}
 
     public static Bytes encode(OutPoint outpoint) {
-        return write(new BincodeWriter(), outpoint).toBytes();
+        return write(new BincodeWriter(OUT_POINT_BYTES), outpoint).toBytes();
     }
 
     public static OutPoint decodeOutPoint(Bytes image) {
@@ -33,7 +33,7 @@ public final class Bincode {
     }
 
     public static Bytes encode(Transaction transaction) {
-        return write(new BincodeWriter(), transaction).toBytes();
+        return write(new BincodeWriter(size(transaction)), transaction).toBytes();
     }
 
     /** Length in bytes of a transaction's binary form, without making it. */
@@ -83,7 +83,7 @@ public final class Bincode {
     }
 
     public static Bytes encode(Block block) {
-        BincodeWriter out = new BincodeWriter();
+        BincodeWriter out = new BincodeWriter(size(block));
         return write(out, block.header())
                 .list(block.transactions(), transaction -> write(out, transaction))
                 .list(

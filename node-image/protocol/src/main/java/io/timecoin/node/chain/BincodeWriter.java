@@ -10,8 +10,17 @@ public final class BincodeWriter {
     /** Bytes; most of what is written is an output, a header or a transaction, and fits. */
     private static final int USUAL_SIZE = 256;
 
-    private byte[] out = new byte[USUAL_SIZE];
+    private byte[] out;
     private int length;
+
+    public BincodeWriter() {
+        this(USUAL_SIZE);
+    }
+
+    /** @param expected bytes for which room is made at once */
+    BincodeWriter(long expected) {
+        out = new byte[Math.toIntExact(expected)];
+    }
 
     /** Makes room for so many bytes more, and returns where they go. */
     private int append(int bytes) {

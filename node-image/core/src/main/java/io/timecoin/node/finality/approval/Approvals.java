@@ -166,12 +166,11 @@ public final class Approvals {
             if (txid.equals(ApprovalProbe.TXID)) {
                 approved.add(txid);
             }
-            pool.find(txid)
-                    .filter(this::isApprovable)
-                    .ifPresent(pending -> {
-                        lock(pending);
-                        approved.add(txid);
-                    });
+            Optional<PendingTransaction> pending = pool.find(txid);
+            if (pending.isPresent() && isApprovable(pending.get())) {
+                lock(pending.get());
+                approved.add(txid);
+            }
         }
         for (int from = 0; from < approved.size(); from += ApprovalBatch.MAX_TRANSACTIONS) {
             int to = Math.min(from + ApprovalBatch.MAX_TRANSACTIONS, approved.size());
@@ -192,9 +191,9 @@ public final class Approvals {
     private void lock(PendingTransaction pending) {
         if (!pending.isApproved()) {
             pending.approve();
-            pending.transaction()
-                    .spends()
-                    .forEach(spend -> locks.add(spend, pending.txid(), lockedAt()));
+            for (OutPoint spend : pending.transaction().spends()) {
+                locks.add(spend, pending.txid(), lockedAt());
+            }
             step.add(new FinalityEffect.Lock(pending.transaction(), lockedAt()));
         }
         pending.sent(step.now());

@@ -184,7 +184,9 @@ public final class LockHandover {
 
     /** A transaction has come, which a report may name. */
     public void learned(Hash txid, Transaction transaction) {
-        boolean named = reports.values().stream().anyMatch(ofSet -> ofSet.names(txid));
+        boolean named =
+                !reports.isEmpty()
+                        && reports.values().stream().anyMatch(ofSet -> ofSet.names(txid));
         if (named && !isKnown(txid) && isAuthentic(transaction)) {
             bodies.put(txid, transaction);
             goOn();

@@ -15,7 +15,10 @@ import io.timecoin.node.finality.pool.PendingState.Proof;
 import io.timecoin.node.finality.pool.PendingState.Valid;
 import io.timecoin.node.finality.pool.PendingState.Waiting;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Iterator;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -199,23 +202,20 @@ public final class PendingTransaction {
         if (shown.isPresent() || approvals.size() < quorum) {
             return shown;
         }
-        return Optional.of(
-                new FinalityCertificate(
-                        txid,
-                        set,
-                        approvals.values().stream()
-                                .limit(quorum)
-                                .map(ApprovalBatch.Entry::approval)
-                                .toList()));
+        List<Approval> counted = new ArrayList<>(quorum);
+        Iterator<ApprovalBatch.Entry> entries = approvals.values().iterator();
+        while (counted.size() < quorum) {
+            counted.add(entries.next().approval());
+        }
+        return Optional.of(new FinalityCertificate(txid, set, counted));
     }
 
     /** The state of the outputs that it spends. */
     public UtxoState stateOfInputs(int masternodes) {
-        return state.proof()
-                .<UtxoState>map(proof ->
-                        new UtxoState.SpentFinalized(txid, proof.since().getEpochSecond(), votes()))
-                .orElseGet(() ->
-                        new UtxoState.SpentPending(
-                                txid, votes(), masternodes, arrivedAt.getEpochSecond()));
+        Optional<Proof> proof = state.proof();
+        return proof.isPresent()
+                ? new UtxoState.SpentFinalized(txid, proof.get().since().getEpochSecond(), votes())
+                : new UtxoState.SpentPending(
+                        txid, votes(), masternodes, arrivedAt.getEpochSecond());
     }
 }

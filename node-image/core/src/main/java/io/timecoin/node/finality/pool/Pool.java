@@ -100,8 +100,13 @@ public final class Pool {
 
     /** Counts an approval of the current set; a voter counts once. */
     public void count(PendingTransaction pending, ApprovalBatch.Entry approval) {
-        int next = voterNumbers.size();
-        pending.count(approval, voterNumbers.computeIfAbsent(approval.batch().voter(), _ -> next));
+        PublicKey voter = approval.batch().voter();
+        Integer number = voterNumbers.get(voter);
+        if (number == null) {
+            number = voterNumbers.size();
+            voterNumbers.put(voter, number);
+        }
+        pending.count(approval, number);
     }
 
     /** Whether there is room for one more of this owner. */

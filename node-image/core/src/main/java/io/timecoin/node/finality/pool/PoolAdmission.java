@@ -6,6 +6,7 @@ import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TransactionVerdict;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.SubmissionOutcome;
+import java.util.List;
 import java.util.Optional;
 
 /** Whether a transaction may enter the pool; what costs least is asked first. */
@@ -83,12 +84,15 @@ public final class PoolAdmission {
 
     /** First come, first served. */
     private Optional<SubmissionOutcome> refusalByRivals(PendingTransaction candidate) {
-        return pool.rivals(candidate.txid(), candidate.transaction().spends()).stream()
-                .findFirst()
-                .map(rival ->
+        List<PendingTransaction> rivals =
+                pool.rivals(candidate.txid(), candidate.transaction().spends());
+        return rivals.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
                         new SubmissionOutcome.Refused(
                                 SubmissionOutcome.Reason.CONFLICT,
-                                rival.txid() + " spends one of its inputs and came first"));
+                                rivals.getFirst().txid()
+                                        + " spends one of its inputs and came first"));
     }
 
     private Optional<SubmissionOutcome> refusalByRoom(PendingTransaction candidate) {

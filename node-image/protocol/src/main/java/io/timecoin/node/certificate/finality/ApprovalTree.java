@@ -27,7 +27,10 @@ public final class ApprovalTree {
                             .formatted(ApprovalBatch.MAX_TRANSACTIONS, txids.size()));
         }
         this.txids = List.copyOf(txids);
-        List<Hash> level = txids.stream().map(ApprovalTree::leaf).toList();
+        List<Hash> level = new ArrayList<>(txids.size());
+        for (Hash txid : txids) {
+            level.add(leaf(txid));
+        }
         levels.add(level);
         while (level.size() > 1) {
             level = parents(level);
@@ -46,9 +49,9 @@ public final class ApprovalTree {
 
     /** What leads from the leaf of an index to the root. */
     MerklePath path(int index) {
-        List<MerklePath.Step> steps = new ArrayList<>();
+        List<MerklePath.Step> steps = new ArrayList<>(levels.size());
         int at = index;
-        for (List<Hash> level : levels.subList(0, levels.size() - 1)) {
+        for (List<Hash> level : levels) {
             int sibling = at ^ 1;
             if (sibling < level.size()) {
                 steps.add(new MerklePath.Step(sibling < at, level.get(sibling)));
