@@ -1,12 +1,10 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.spec.GatesSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Observed;
-import io.timecoin.operator.rollout.pass.Budget;
 import io.timecoin.operator.rollout.pass.Hibernation;
 import io.timecoin.operator.rollout.pass.RolloutInput;
 import io.timecoin.operator.rollout.pass.RolloutPass;
@@ -42,8 +40,6 @@ import java.util.Optional;
  * that nobody else stored one ({@link Decision}).
  */
 public final class Rollout {
-    /** Looks in one gate interval while a wave waits for a block that is being decided. */
-    private static final int LOOKS_FOR_BLOCK = 5;
 
     private Rollout() {}
 
@@ -133,7 +129,7 @@ public final class Rollout {
         return pass.current().missedSlots() + pass.input().newlyMissedSlots();
     }
 
-    /** At once after a new intent, which the next pass acts on; else with the next sample, or when a block or the stability gate falls due. */
+    /** At once after a new intent, which the next pass acts on; else as {@link NextLook} says. */
     private static Duration recheckAfter(
             RolloutPass pass, TimeNetworkStatus previous, TimeNetworkStatus next) {
         List<String> named = named(next);
@@ -141,36 +137,7 @@ public final class Rollout {
         boolean newScaling = !Scaling.intent(next).equals(Scaling.intent(previous));
         return (newIntent || newScaling) && !pass.input().spec().rollout().paused()
                 ? Duration.ZERO
-                : untilNextLook(pass);
-    }
-
-    private static Duration untilNextLook(RolloutPass pass) {
-        GatesSpec gates = pass.input().spec().rollout().gates();
-        Duration interval = gates.interval().duration();
-        if (waitsForBlock(pass)) {
-            Duration untilSlot = Budget.untilNextBlock(pass).orElseThrow();
-            Duration soonAfter =
-                    (untilSlot.isPositive() ? untilSlot : Duration.ZERO)
-                            .plus(interval.dividedBy(LOOKS_FOR_BLOCK));
-            return soonAfter.compareTo(interval) < 0 ? soonAfter : interval;
-        }
-        return pass.active()
-                .map(RolloutStatus::baseline)
-                .map(from ->
-                        Duration.between(
-                                pass.now(),
-                                from.at().plus(gates.handshakes().stableFor().duration())))
-                .filter(left -> left.isPositive() && left.compareTo(interval) < 0)
-                .orElse(interval);
-    }
-
-    /** Whether a wave holds a restart back until the next block. */
-    private static boolean waitsForBlock(RolloutPass pass) {
-        return pass.active().stream()
-                        .flatMap(rollout -> rollout.upgrading().stream())
-                        .flatMap(name -> pass.network().find(name).stream())
-                        .anyMatch(one -> !one.isAssigned(pass.target().id()))
-                && Budget.isBlockDue(pass);
+                : NextLook.after(pass);
     }
 
     /** Those whom a wave names; nobody once the rollout has ended. */

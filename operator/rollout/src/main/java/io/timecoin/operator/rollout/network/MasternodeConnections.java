@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.network;
 
 import io.timecoin.node.status.NodeStatus;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,13 @@ public final class MasternodeConnections {
     /** What this masternode says that it holds with the other. */
     public Optional<Link> between(String masternode, String other) {
         return Optional.ofNullable(of(masternode).get(other));
+    }
+
+    /** The age of the newest connection that this masternode says that it holds with another. */
+    public Optional<Duration> youngestOf(String masternode) {
+        return of(masternode).values().stream()
+                .map(link -> link.peer().connectedFor())
+                .min(Duration::compareTo);
     }
 
     /** With how many other masternodes this one says that it is connected. */

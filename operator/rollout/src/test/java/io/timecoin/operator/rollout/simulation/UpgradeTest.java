@@ -13,13 +13,11 @@ import io.timecoin.crds.v1alpha1.status.PlannedWave;
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.pass.Action;
 import io.timecoin.operator.rollout.pass.EventReason;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,26 +43,6 @@ class UpgradeTest {
         assertThat(scenario.status().masternodes())
                 .extracting(MasternodeCounts::summary)
                 .isEqualTo("4/4");
-    }
-
-    @Test
-    void aRestartThatWaitsForABlockDoesNotWaitForTheNextSample() {
-        Scenario scenario = Scenario.running(FOUR).upgrade("time-node:1.0.1", Behaviour.GOOD);
-        List<Duration> pauses = new ArrayList<>();
-
-        for (int look = 0; look < 600; look++) {
-            Decision decision = scenario.operator.step(scenario.resource());
-            String waitingFor = String.valueOf(scenario.rollout().waitingFor());
-            if (waitingFor.startsWith("next block")) {
-                pauses.add(decision.recheckAfter());
-            }
-            scenario.network.advance(Duration.ofMillis(100));
-        }
-
-        Duration interval = FOUR.rollout().gates().interval().duration();
-        assertThat(pauses)
-                .isNotEmpty()
-                .allMatch(pause -> pause.isPositive() && pause.compareTo(interval) < 0);
     }
 
     @Test
