@@ -6,9 +6,9 @@ import io.timecoin.cli.machine.PortBlock;
 import io.timecoin.cli.machine.PortClaim;
 import io.timecoin.cli.machine.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
+import io.timecoin.timenet.place.Documents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,11 +39,12 @@ public final class Rehearsal {
     }
 
     private static NetworkFolder create(Machine machine, PortBlock ports) throws IOException {
-        TimeNetwork wanted =
-                TimeNetworkCodec.parse(
-                        Files.readString(
-                                machine.requireCheckout()
-                                        .resolve("manifests/networks/testnet.yaml")));
+        Documents documents = new Documents();
+        TimeNetwork read =
+                documents.read(
+                        machine.requireCheckout().resolve("manifests/networks/testnet.yaml"),
+                        _ -> {});
+        TimeNetwork wanted = documents.withImage(read, read.getSpec().image());
         NetworkFolder network = machine.networks().network(wanted.getMetadata().getName());
         new NetworkFiles(machine, network).create(wanted, ports);
         new DesiredState(machine, network).store(wanted);
