@@ -37,6 +37,8 @@ final class MoneyMeasures {
     static final Measure MISSED_SLOTS = new Measure("slots missed under load", "", atMost(0));
     static final Measure MEMORY =
             new Measure("resident memory of a node after the load", "MB", atMost(300));
+    static final Measure MEMORY_PEAK =
+            new Measure("resident memory of a node at its peak", "MB", atMost(300));
     static final Measure MEMORY_AFTER_LOAD =
             new Measure("resident memory of a node a minute after the load", "MB", atMost(160));
     static final Measure MEMORY_WITH_COINS =

@@ -3,6 +3,8 @@ package io.timecoin.tools.bench;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.cli.machine.NetworkFolder;
+import io.timecoin.cli.machine.NodeFolder;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timenet.load.Confirmations;
 import io.timecoin.timenet.load.LoadPlan;
@@ -23,12 +25,12 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
     private static final int DOUBLE_SPENDS = 10;
 
     /** Payments before the measurement: nodes that have just started still compile their code. */
-    private static final int WARM_UP = 15_000;
+    private static final int WARM_UP = 30_000;
 
     private static final int SUSTAINED = 30_000;
 
     /** Payments for {@link #OVERLOAD_TIME}; those that are refused are used again. */
-    private static final int OVERLOAD = 15_000;
+    private static final int OVERLOAD = 25_000;
 
     private static final Duration OVERLOAD_TIME = Duration.ofSeconds(10);
     private static final Duration REST = Duration.ofMinutes(1);
@@ -43,9 +45,8 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             throws IOException, InterruptedException, RpcException, WalletException {
         try {
             apart.up();
-            LocalFunds funds =
-                    new LocalFunds(
-                            apart.machine(), apart.machine().networks().existing(Optional.empty()));
+            NetworkFolder network = apart.machine().networks().existing(Optional.empty());
+            LocalFunds funds = new LocalFunds(apart.machine(), network);
             loadSigned(funds);
             LoadReport steady = load(funds, STEADY);
             samples.add(MoneyMeasures.FINALITY_MEDIAN, steady.medianMillis());
@@ -54,6 +55,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             LoadReport burst = load(funds, BURST);
             samples.add(MoneyMeasures.BURST, (double) burst.finalized());
             samples.add(MoneyMeasures.CUT, burst.connectionsLost());
+            addPeakMemory(network);
             if (rests) {
                 Thread.sleep(REST);
                 samples.addAll(
@@ -62,6 +64,13 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             }
         } finally {
             apart.down();
+        }
+    }
+
+    private void addPeakMemory(NetworkFolder network) throws IOException {
+        for (NodeFolder node : network.nodes()) {
+            ProcessFigures.peakMegabytes(node.running().orElseThrow())
+                    .ifPresent(peak -> samples.add(MoneyMeasures.MEMORY_PEAK, peak));
         }
     }
 

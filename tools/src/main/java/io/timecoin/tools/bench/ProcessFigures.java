@@ -18,12 +18,22 @@ final class ProcessFigures {
 
     /** Megabytes. Linux tells it; elsewhere there is no figure. */
     static Optional<Double> residentMegabytes(ProcessHandle handle) throws IOException {
+        return megabytes(handle, "VmRSS:");
+    }
+
+    /** The most that {@link #residentMegabytes} has ever been. */
+    static Optional<Double> peakMegabytes(ProcessHandle handle) throws IOException {
+        return megabytes(handle, "VmHWM:");
+    }
+
+    private static Optional<Double> megabytes(ProcessHandle handle, String field)
+            throws IOException {
         Path status = Path.of("/proc", Long.toString(handle.pid()), "status");
         if (!Files.exists(status)) {
             return Optional.empty();
         }
         return Files.readAllLines(status).stream()
-                .filter(line -> line.startsWith("VmRSS:"))
+                .filter(line -> line.startsWith(field))
                 .map(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) / KIB_PER_MB)
                 .findFirst();
     }
