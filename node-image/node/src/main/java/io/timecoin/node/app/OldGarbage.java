@@ -15,8 +15,8 @@ final class OldGarbage {
     /** Bytes that a resting node lets gather, where nobody waits for the pause. */
     static final long AT_REST = 6L << 20;
 
-    /** Bytes of heap above which payments have to bear a pause: the whole heap of 160 MiB would make a node take over 300 MB. */
-    static final long NEARLY_FULL = 120L << 20;
+    /** Bytes above which payments have to bear a pause: with its whole default heap, a node would take over 300 MB. */
+    private final long nearlyFull;
 
     private final Runnable collector;
     private final Runnable releaseBuffers;
@@ -29,8 +29,10 @@ final class OldGarbage {
      * @param collector collects all garbage at once, and gives back what is free then
      * @param releaseBuffers gives back the other memory that work has taken, when the node comes to rest
      * @param heap bytes that Java has taken for objects
+     * @param maxHeap bytes that it may take
      */
-    OldGarbage(Runnable collector, Runnable releaseBuffers, LongSupplier heap) {
+    OldGarbage(Runnable collector, Runnable releaseBuffers, LongSupplier heap, long maxHeap) {
+        this.nearlyFull = maxHeap / 4 * 3;
         this.releaseBuffers = releaseBuffers;
         this.collector = collector;
         this.heap = heap;
@@ -55,8 +57,10 @@ final class OldGarbage {
 
     private void paying() {
         hadPayments = false;
-        if (heap.getAsLong() > Math.max(NEARLY_FULL, afterLast + AT_WORK)) {
+        if (heap.getAsLong() > Math.max(nearlyFull, afterLast + AT_WORK)) {
             collect();
+            // The buffers are still to be released, however small the heap is now.
+            afterLastAtRest = 0;
         }
     }
 

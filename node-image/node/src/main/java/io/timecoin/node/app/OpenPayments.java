@@ -14,8 +14,14 @@ import java.util.function.LongSupplier;
  * only wait on the links, and the votes for blocks behind them. Any thread may use it.
  */
 final class OpenPayments {
-    /** Payments on their way at once: at 2,000 a second over four nodes, those of 250 ms. */
+    /** Payments on their way at once in a small network: at 2,000 a second over four nodes, those of 250 ms. */
     static final int MOST = 128;
+
+    /** A vote waits behind the payments of all voters, so they share this many, down to {@link #LEAST} each. */
+    private static final int SHARED = 512;
+
+    /** Room in a large network, where few nodes may have all the clients. */
+    private static final int LEAST = 64;
 
     /** Whatever is not final by then may never be, as two payments with one coin are, and keeps no room. */
     static final Duration KEPT_FOR = Duration.ofSeconds(5);
@@ -51,12 +57,18 @@ final class OpenPayments {
     private long crowdedSince;
 
     private long crowdedUntil;
+    private int room = MOST;
 
     /** @param nanoTime a clock that never goes back */
     OpenPayments(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.crowdedSince = nanoTime.getAsLong();
         this.crowdedUntil = crowdedSince;
+    }
+
+    /** Sizes the room for a network of so many voters. */
+    synchronized void shareWith(int voters) {
+        room = Math.clamp(SHARED / voters, LEAST, MOST);
     }
 
     /**
@@ -105,12 +117,12 @@ final class OpenPayments {
     }
 
     private boolean hasRoom(long now) {
-        return open.size() < MOST || now - open.firstEntry().getValue() >= KEPT_FOR.toNanos();
+        return open.size() < room || now - open.firstEntry().getValue() >= KEPT_FOR.toNanos();
     }
 
     private void admit(Applicant applicant, long now) {
         open.putIfAbsent(applicant.txid(), now);
-        if (open.size() > MOST) {
+        if (open.size() > room) {
             open.pollFirstEntry();
         }
         applicant.admitted();

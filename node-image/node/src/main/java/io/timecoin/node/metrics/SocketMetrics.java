@@ -65,6 +65,7 @@ public final class SocketMetrics {
         limit(meters, "unfinished_lines_bytes", sockets.maxUnfinishedBytes());
         limit(meters, "answer_bytes", sockets.maxAnswerBytes());
         limit(meters, "unhandled_messages_per_peer", PeerNetwork.MAX_UNHANDLED);
+        limit(meters, "unhandled_payments_per_peer", PeerNetwork.MAX_UNHANDLED_PAYMENTS);
         limit(meters, "missed_pongs", peers.pings().maxMissed());
         limit(meters, "handshake_seconds", peers.handshakeTimeout().toSeconds());
         limit(meters, "write_seconds", sockets.writeDeadline().toSeconds());

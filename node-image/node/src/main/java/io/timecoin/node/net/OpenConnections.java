@@ -11,10 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** The connections of a network, within its limits. Used by the network's thread alone. */
 final class OpenConnections {
+    /** Small payments of all peers together that may wait at a light weight: 40 ms of work, which a vote waits behind. */
+    static final int LIGHT_PLACES = 512;
+
+    private final Semaphore lightPlaces = new Semaphore(LIGHT_PLACES);
     private final SortedMap<ConnectionId, PeerConnection> open = new TreeMap<>();
     private final SecureRandom random = new SecureRandom();
     private final InboundSlots slots;
@@ -54,6 +59,16 @@ final class OpenConnections {
         listener.connectionOpened(
                 connection.id, connection.direction, connection.remote, newNonce());
         return true;
+    }
+
+    /** False if all {@link #LIGHT_PLACES} are taken. */
+    boolean takeLightPlace() {
+        return lightPlaces.tryAcquire();
+    }
+
+    /** By the thread that handled the payment. */
+    void releaseLightPlace() {
+        lightPlaces.release();
     }
 
     void remove(PeerConnection connection) {

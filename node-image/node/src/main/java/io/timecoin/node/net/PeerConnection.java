@@ -13,6 +13,7 @@ import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.peers.Direction;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.LineFault;
+import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.MessageCodec;
 import io.timecoin.node.wire.Parsed;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One socket, from open to closed, with one writer and one close path. Used by the network's thread alone. */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
-    /** The weight of a message that waits for the node; that of a small payment is 1. */
+    /** The weight of a message that waits for the node; that of a small payment is 1 while few wait. */
     private static final int WEIGHT =
             PeerNetwork.MAX_UNHANDLED_PAYMENTS / PeerNetwork.MAX_UNHANDLED;
 
@@ -251,8 +252,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         switch (parsed) {
             case Parsed.Ok ok -> {
                 int weight =
-                        ok.message() instanceof TransactionBroadcast
-                                        && line.length <= SMALL_PAYMENT_BYTES
+                        isSmallPayment(ok.message(), line) && connections.takeLightPlace()
                                 ? 1
                                 : WEIGHT;
                 if (unhandled.addAndGet(weight) >= PeerNetwork.MAX_UNHANDLED_PAYMENTS) {
@@ -268,8 +268,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    private static boolean isSmallPayment(Message message, byte[] line) {
+        return message instanceof TransactionBroadcast && line.length <= SMALL_PAYMENT_BYTES;
+    }
+
     /** By the thread that handled the message. */
     private void onHandled(int weight) {
+        if (weight < WEIGHT) {
+            connections.releaseLightPlace();
+        }
         int left = unhandled.addAndGet(-weight);
         if (left <= RESUME_AT && left + weight > RESUME_AT && full) {
             try {

@@ -45,7 +45,7 @@ public final class PeerNetwork {
      */
     public static final int MAX_UNHANDLED = 16;
 
-    /** The same for small payments, which cost little: to pause reading for a few of them would cost more. */
+    /** The same for small payments, while few wait of all peers: to pause reading for 16 of them costs more than they do. */
     public static final int MAX_UNHANDLED_PAYMENTS = 128;
 
     private static final int BACKLOG = 512;
@@ -125,7 +125,7 @@ public final class PeerNetwork {
 
     /**
      * Makes several calls of this object on the network's thread, which then wakes once and writes once to each encrypted
-     * connection. They must not wait.
+     * connection. They must not wait, and a later call that is made directly may overtake them.
      */
     public void together(Runnable calls) {
         onLoop(calls);
@@ -229,7 +229,8 @@ public final class PeerNetwork {
     /** Ends all connections without a reset, within the close deadline, and stops the network's thread. */
     public void shutdown() {
         channels.close(ChannelMatchers.isServerChannel()).awaitUninterruptibly();
-        onLoop(() -> connections.all().forEach(PeerConnection::close));
+        // In two hops, as the calls of the last tick, which must not be overtaken.
+        together(() -> connections.all().forEach(peer -> close(peer.id)));
         channels.newCloseFuture()
                 .awaitUninterruptibly(settings.closeDeadline().toMillis() + SHUTDOWN_MILLIS);
         group.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();

@@ -8,11 +8,15 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class OldGarbageTest {
+    private static final long MAX_HEAP = 160L << 20;
+    private static final long NEARLY_FULL = 120L << 20;
+
     private long alive = 10L << 20;
     private long heap = alive;
     private int collections;
     private int releases;
-    private final OldGarbage garbage = new OldGarbage(this::collect, () -> releases++, () -> heap);
+    private final OldGarbage garbage =
+            new OldGarbage(this::collect, () -> releases++, () -> heap, MAX_HEAP);
 
     @Test
     void nothingIsCollectedUntilABlockComesWithoutPayments() {
@@ -28,17 +32,20 @@ class OldGarbageTest {
 
     @Test
     void aHeapThatIsNearlyFullIsCollectedAfterABlockWithPayments() {
-        heap = OldGarbage.NEARLY_FULL + 1;
+        heap = NEARLY_FULL + 1;
 
         blockWithPayments();
 
         assertThat(collections).isOne();
         assertThat(releases).isZero();
+
+        emptyBlock();
+        assertThat(releases).isOne();
     }
 
     @Test
     void aHeapThatIsNearlyFullOfLivePaymentsIsNotCollectedAfterEachBlock() {
-        alive = OldGarbage.NEARLY_FULL + 1;
+        alive = NEARLY_FULL + 1;
         heap = alive;
 
         blockWithPayments();

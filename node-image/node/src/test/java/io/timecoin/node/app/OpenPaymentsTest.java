@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenPaymentsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -26,6 +28,17 @@ class OpenPaymentsTest {
         IntStream.range(0, OpenPayments.MOST).forEach(this::enter);
         assertThat(admitted).hasSize(OpenPayments.MOST);
         admitted.clear();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 128", "4, 128", "6, 85", "10, 64", "100, 64"})
+    void moreVotersLeaveLessRoomToEach(int voters, int room) {
+        IntStream.range(0, OpenPayments.MOST).forEach(number -> open.leave(payment(number)));
+        open.shareWith(voters);
+
+        IntStream.range(0, 2 * OpenPayments.MOST).forEach(this::enter);
+
+        assertThat(admitted).hasSize(room);
     }
 
     @Test

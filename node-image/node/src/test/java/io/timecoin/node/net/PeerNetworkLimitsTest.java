@@ -129,25 +129,39 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
     }
 
     @Test
-    void moreSmallPaymentsOfAPeerMayWaitThanOtherMessages() throws Exception {
+    void moreSmallPaymentsOfAPeerMayWaitThanOtherMessagesUnlessManyPeersSendThem()
+            throws Exception {
         Message payment = new TransactionBroadcast(new Transaction(1, List.of(), List.of(), 0, 0));
-        String line = new String(new MessageCodec().encode(payment), UTF_8);
+        String flood = (new String(new MessageCodec().encode(payment), UTF_8) + "\n").repeat(200);
+        int lightPeers = OpenConnections.LIGHT_PLACES / PeerNetwork.MAX_UNHANDLED_PAYMENTS;
+        List<Socket> peers = new ArrayList<>();
         heard.beBusy();
-        try (Socket flood = dial();
-                Socket other = dial()) {
-            write(flood, (line + "\n").repeat(500));
+        try (Socket other = dial()) {
             heard.next(Opened.class);
-            heard.next(Opened.class);
-            for (int i = 0; i < PeerNetwork.MAX_UNHANDLED_PAYMENTS; i++) {
-                assertThat(heard.nextMessage()).isEqualTo(payment);
+            for (int peer = 0; peer <= lightPeers; peer++) {
+                peers.add(dial());
+                heard.next(Opened.class);
+                write(peers.getLast(), flood);
+                int waiting =
+                        peer < lightPeers
+                                ? PeerNetwork.MAX_UNHANDLED_PAYMENTS
+                                : PeerNetwork.MAX_UNHANDLED;
+                for (int i = 0; i < waiting; i++) {
+                    assertThat(heard.nextMessage()).isEqualTo(payment);
+                }
             }
 
             write(other, "\"GetPeers\"\n");
 
             assertThat(heard.nextMessage()).as("nothing else in between").isEqualTo(new GetPeers());
             heard.workOff();
-            for (int i = PeerNetwork.MAX_UNHANDLED_PAYMENTS; i < 500; i++) {
+            int waited = OpenConnections.LIGHT_PLACES + PeerNetwork.MAX_UNHANDLED;
+            for (int i = waited; i < 200 * peers.size(); i++) {
                 assertThat(heard.nextMessage()).isEqualTo(payment);
+            }
+        } finally {
+            for (Socket peer : peers) {
+                peer.close();
             }
         }
     }

@@ -221,7 +221,7 @@ class PeerNetworkTest extends ListeningNetwork {
     void aShutdownEndsConnectionsCleanlyAndLaterCallsDoNothing() throws Exception {
         try (Socket peer = dial()) {
             ConnectionId id = heard.next(Opened.class).id();
-            network.send(id, new Ping(1, 2));
+            network.together(() -> network.send(id, new Ping(1, 2)));
             Thread stop = Thread.ofVirtual().start(network::shutdown);
 
             BufferedReader reader = reader(peer);

@@ -3,7 +3,7 @@ package io.timecoin.node.crypto;
 import java.util.function.Supplier;
 
 /**
- * An object of a library that costs more to make than to use, and keeps nothing from one use to the next: one for each thread
+ * An object of a library that costs more to make than to use, and is not safe to share: one for each thread
  * that asks.
  */
 public final class PerThread<T> {
