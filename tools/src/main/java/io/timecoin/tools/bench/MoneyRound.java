@@ -96,10 +96,13 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             throws IOException, InterruptedException {
         NodeFigures before = NodeFigures.read(funds.nodes());
         Duration ownBefore = ProcessFigures.processorTime(ProcessHandle.current());
+        long start = System.nanoTime();
         load.saturate(SUSTAINED);
+        double seconds = Samples.secondsSince(start);
         Duration own = ProcessFigures.processorTime(ProcessHandle.current()).minus(ownBefore);
         NodeFigures after = NodeFigures.read(funds.nodes());
-        double rate = after.rateSince(before, FINALIZED);
+        // Without the time that it takes to read the metrics, in which nobody pays.
+        double rate = after.growthSince(before, FINALIZED) / after.nodes().size() / seconds;
         samples.add(MoneyMeasures.SUSTAINED, rate);
         double checks = after.rateSince(before, "time_node_signature_check_seconds_sum");
         double steps = after.rateSince(before, "time_node_step_seconds_sum");

@@ -29,7 +29,7 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
     /** A benchmark that is interrupted leaves nothing running that nobody knows of. */
     private void abandon() {
         if (Files.exists(folder)) {
-            ProcessHandle.current().children().forEach(ProcessHandle::destroy);
+            ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
             if (Files.exists(folder.resolve("state"))) {
                 down();
             }
