@@ -326,7 +326,9 @@ final class FinalityDriver implements FinalityChain {
     }
 
     private void feed(FinalityEvent event) {
-        finality.step(event, step.now()).forEach(this::perform);
+        for (FinalityEffect effect : finality.step(event, step.now())) {
+            perform(effect);
+        }
     }
 
     private void perform(FinalityEffect effect) {

@@ -119,7 +119,9 @@ final class HeightDriver {
 
     /** Looks again at blocks that waited for certificates. */
     void recheck() {
-        checks.due().forEach(this::feed);
+        for (ConsensusEvent verdict : checks.due()) {
+            feed(verdict);
+        }
     }
 
     /** Does not wait for the proposals of leaders that are absent. */

@@ -275,11 +275,11 @@ public final class NodeCore {
 
     /** Called after every event: looks at where the node stands and does the next thing that can be done. */
     private void goOn() {
-        chain.takeCommitted().forEach(this::committed);
+        noticeCommitted();
         chainMessages.recheck();
         driver.recheck();
         driver.skipAbsentLeaders(presence::cannotPropose);
-        chain.takeCommitted().forEach(this::committed);
+        noticeCommitted();
         recovery.recheck();
         noticeMembers();
         stopping.recheck();
@@ -298,10 +298,12 @@ public final class NodeCore {
         }
     }
 
-    private void committed(Block block) {
-        finality.committed(block);
-        rules.committed(block);
-        heartbeats.membersChanged();
+    private void noticeCommitted() {
+        for (Block block : chain.takeCommitted()) {
+            finality.committed(block);
+            rules.committed(block);
+            heartbeats.membersChanged();
+        }
     }
 
     /** Blocks may have changed the masternodes: who is one now may send longer lines and counts at the start. */

@@ -26,7 +26,9 @@ record PeerPerformer(
         BiConsumer<ConnectionId, PeerInfo> gone,
         BiConsumer<ConnectionId, Message> received) {
     void perform(List<PeerEffect> effects) {
-        effects.forEach(this::perform);
+        for (PeerEffect effect : effects) {
+            perform(effect);
+        }
     }
 
     /** The peer may send longer lines from now on, and gets what it can read. */

@@ -270,7 +270,9 @@ final class SyncDriver {
     }
 
     private void perform(List<SyncEffect> effects) {
-        effects.forEach(this::perform);
+        for (SyncEffect effect : effects) {
+            perform(effect);
+        }
     }
 
     private void perform(SyncEffect effect) {

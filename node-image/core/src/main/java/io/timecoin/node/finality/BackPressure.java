@@ -30,14 +30,14 @@ final class BackPressure {
         if (isPaused) {
             lastPause = now;
         }
-        refusingSince =
-                isPaused || pool.isFull()
-                        ? refusingSince.or(() -> Optional.of(now))
-                        : Optional.empty();
+        if (!isPaused && !pool.isFull()) {
+            refusingSince = Optional.empty();
+        } else if (refusingSince.isEmpty()) {
+            refusingSince = Optional.of(now);
+        }
         isReported =
-                refusingSince
-                        .filter(since -> !now.isBefore(since.plus(REPORTED_AFTER)))
-                        .isPresent();
+                refusingSince.isPresent()
+                        && !now.isBefore(refusingSince.get().plus(REPORTED_AFTER));
     }
 
     /** When approvals were last paused until a block makes room. */

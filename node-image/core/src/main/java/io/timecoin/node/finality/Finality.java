@@ -229,7 +229,7 @@ public final class Finality {
         }
         Optional<SubmissionOutcome> busy =
                 origin == PaymentSource.CLIENT ? admission.refusalByLoad() : Optional.empty();
-        return busy.orElseGet(() -> admitNew(transaction, origin, relay));
+        return busy.isPresent() ? busy.get() : admitNew(transaction, origin, relay);
     }
 
     private SubmissionOutcome admitNew(
@@ -263,7 +263,9 @@ public final class Finality {
         if (pending.state() instanceof Waiting && !outputs.arePromised(transaction.spends())) {
             orphans.add(pending);
         }
-        early.take(txid).forEach(approval -> pool.count(pending, approval));
+        for (ApprovalBatch.Entry approval : early.take(txid)) {
+            pool.count(pending, approval);
+        }
         kept.ifPresent(proof -> pending.remember(proof, proof.set() == chain.set()));
         if (relay) {
             step.add(new FinalityEffect.Relay(transaction));

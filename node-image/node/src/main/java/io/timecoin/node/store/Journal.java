@@ -86,7 +86,9 @@ final class Journal {
             case JournalEntry.Locked(Transaction transaction, long lockedAt) -> {
                 Held<OutputLock> lock =
                         new Held<>(new OutputLock(transaction.txid(), lockedAt), row);
-                transaction.spends().forEach(outpoint -> locks.putLast(outpoint, lock));
+                for (OutPoint outpoint : transaction.spends()) {
+                    locks.putLast(outpoint, lock);
+                }
                 if (transactions.putLast(transaction.txid(), new Held<>(transaction, row))
                         == null) {
                     transactionBytes += Bincode.size(transaction);
@@ -119,8 +121,10 @@ final class Journal {
     }
 
     private void forget(Hash txid) {
-        valueOf(transactions.remove(txid))
-                .ifPresent(transaction -> transactionBytes -= Bincode.size(transaction));
+        Held<Transaction> held = transactions.remove(txid);
+        if (held != null) {
+            transactionBytes -= Bincode.size(held.value());
+        }
     }
 
     /** Forgets what the rows below this one hold, and returns it. */

@@ -5,6 +5,7 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,8 +91,11 @@ final class JournalWrites {
     }
 
     private void releaseEvicted(List<Hash> txids, List<OutPoint> spent) {
-        for (Database.Row lock :
-                rows.getAll(Column.LOCKS, spent.stream().map(Bincode::encode).toList())) {
+        List<Bytes> keys =
+                rows.isSurelyEmpty(Column.LOCKS)
+                        ? List.of()
+                        : spent.stream().map(Bincode::encode).toList();
+        for (Database.Row lock : rows.getAll(Column.LOCKS, keys)) {
             writes.delete(Column.LOCKS, lock.key());
             writes.delete(Column.PENDING, LedgerCodec.toLock(lock.value()).txid().bytes());
         }
@@ -100,8 +104,10 @@ final class JournalWrites {
 
     /** These rows are rare, and to look for one costs less than to delete one. */
     private void deleteIfPresent(Column column, Collection<Hash> txids) {
-        rows.getAll(column, txids.stream().map(Hash::bytes).toList())
-                .forEach(row -> writes.delete(column, row.key()));
+        if (!rows.isSurelyEmpty(column)) {
+            rows.getAll(column, txids.stream().map(Hash::bytes).toList())
+                    .forEach(row -> writes.delete(column, row.key()));
+        }
     }
 
     /** Fills pages while at least so many certificates are in none. */

@@ -242,13 +242,14 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public Optional<OutputLock> lock(OutPoint outpoint) {
-        return journal.lock(outpoint)
-                .or(() ->
-                        read(
-                                Column.LOCKS,
-                                Bincode.encode(outpoint),
-                                () -> "lock of " + outpoint,
-                                LedgerCodec::toLock));
+        Optional<OutputLock> recent = journal.lock(outpoint);
+        return recent.isPresent() || rows.isSurelyEmpty(Column.LOCKS)
+                ? recent
+                : read(
+                        Column.LOCKS,
+                        Bincode.encode(outpoint),
+                        () -> "lock of " + outpoint,
+                        LedgerCodec::toLock);
     }
 
     @Override
@@ -259,9 +260,13 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public Optional<FinalityCertificate> pendingCertificate(Hash txid) {
-        return journal.unsealed(txid)
-                .or(() -> journal.page(txid).flatMap(page -> certificatePages.find(page, txid)))
-                .or(() -> wholeCertificate(txid));
+        Optional<FinalityCertificate> found = journal.unsealed(txid);
+        if (found.isEmpty()) {
+            found = journal.page(txid).flatMap(page -> certificatePages.find(page, txid));
+        }
+        return found.isPresent() || rows.isSurelyEmpty(Column.FINALITY)
+                ? found
+                : wholeCertificate(txid);
     }
 
     /** A certificate that has a row of its own. */

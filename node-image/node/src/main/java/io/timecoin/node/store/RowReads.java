@@ -49,6 +49,11 @@ final class RowReads {
         return oneMoment || sparseKeys.mayHave(column, key, this);
     }
 
+    /** True only if a column that the journal evicts to has no row. It saves making the key. */
+    boolean isSurelyEmpty(Column column) {
+        return !oneMoment && sparseKeys.isSurelyEmpty(column, this);
+    }
+
     Optional<Bytes> get(Column column, Bytes key) {
         if (!mayHave(column, key)) {
             return Optional.empty();

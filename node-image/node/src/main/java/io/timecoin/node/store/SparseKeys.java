@@ -30,25 +30,38 @@ final class SparseKeys {
     /** Whether the rows that a column had at the start are in the filter; absent before its first lookup. */
     private final Map<Column, Boolean> isFiltered = new ConcurrentHashMap<>();
 
+    /** The columns that have had a row since the start. */
+    private final Set<Column> used = ConcurrentHashMap.newKeySet();
+
     /** To be called before the row is written. */
     void add(Column column, Bytes key) {
         if (COLUMNS.contains(column)) {
+            used.add(column);
             set(key);
         }
     }
 
     /** False only if the column has no such row now. */
     boolean mayHave(Column column, Bytes key, RowReads rows) {
+        return !isFiltered(column, rows) || isSet(key);
+    }
+
+    /** True only if the column has no row now. */
+    boolean isSurelyEmpty(Column column, RowReads rows) {
+        return isFiltered(column, rows) && !used.contains(column);
+    }
+
+    private boolean isFiltered(Column column, RowReads rows) {
         if (!COLUMNS.contains(column)) {
-            return true;
+            return false;
         }
         Boolean filtered = isFiltered.get(column);
-        return !(filtered == null ? read(column, rows) : filtered) || isSet(key);
+        return filtered == null ? read(column, rows) : filtered;
     }
 
     private boolean read(Column column, RowReads rows) {
         List<Bytes> keys = rows.keys(column, Bytes.EMPTY, END, MOST_READ + 1);
-        keys.forEach(this::set);
+        keys.forEach(key -> add(column, key));
         boolean isComplete = keys.size() <= MOST_READ;
         isFiltered.put(column, isComplete);
         return isComplete;

@@ -3,7 +3,6 @@ package io.timecoin.node.chain;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * The binary form of the chain's types: what hashes cover, sizes count and stores hold (protocol.md, Types).
@@ -129,19 +128,20 @@ public final class Bincode {
     }
 
     private static BincodeWriter write(BincodeWriter out, Transaction transaction) {
-        return write(out, transaction, TxInput::scriptSig);
+        return write(out, transaction, /* signed= */ true);
     }
 
     /** The transaction with empty scripts in its inputs. */
     static BincodeWriter writeUnsigned(BincodeWriter out, Transaction transaction) {
-        return write(out, transaction, _ -> Bytes.EMPTY);
+        return write(out, transaction, /* signed= */ false);
     }
 
-    private static BincodeWriter write(
-            BincodeWriter out, Transaction transaction, Function<TxInput, Bytes> script) {
+    private static BincodeWriter write(BincodeWriter out, Transaction transaction, boolean signed) {
         out.u32(transaction.version()).u64(transaction.inputs().size());
         for (TxInput input : transaction.inputs()) {
-            write(out, input.previousOutput()).bytes(script.apply(input)).u32(input.sequence());
+            write(out, input.previousOutput())
+                    .bytes(signed ? input.scriptSig() : Bytes.EMPTY)
+                    .u32(input.sequence());
         }
         out.u64(transaction.outputs().size());
         for (TxOutput output : transaction.outputs()) {

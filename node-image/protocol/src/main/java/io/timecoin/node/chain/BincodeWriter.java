@@ -32,25 +32,24 @@ public final class BincodeWriter {
         return start;
     }
 
-    private BincodeWriter littleEndian(long value, int bytes) {
-        int start = append(bytes);
-        for (int i = 0; i < bytes; i++) {
-            out[start + i] = (byte) (value >>> (Byte.SIZE * i));
-        }
+    /** The lowest eight bits. */
+    public BincodeWriter u8(int value) {
+        int start = append(1);
+        out[start] = (byte) value;
         return this;
     }
 
-    /** The lowest eight bits. */
-    public BincodeWriter u8(int value) {
-        return littleEndian(value, 1);
-    }
-
     public BincodeWriter u32(int value) {
-        return littleEndian(value, Integer.BYTES);
+        int start = append(Integer.BYTES);
+        out[start] = (byte) value;
+        out[start + 1] = (byte) (value >>> 8);
+        out[start + 2] = (byte) (value >>> 16);
+        out[start + 3] = (byte) (value >>> 24);
+        return this;
     }
 
     public BincodeWriter u64(long value) {
-        return littleEndian(value, Long.BYTES);
+        return u32((int) value).u32((int) (value >>> Integer.SIZE));
     }
 
     public BincodeWriter bool(boolean value) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 record MembershipRules(NetworkType network, AdmissionRule admission) {
     /** What is wrong with an output, or nothing; nothing also where it is no such record. */
     Optional<String> faultOf(TxOutput output) {
-        return MembershipRecord.parse(output.scriptPubkey(), network)
-                .flatMap(record -> faultOf(record, output.value()));
+        Optional<MembershipRecord> record = MembershipRecord.parse(output.scriptPubkey(), network);
+        return record.isPresent() ? faultOf(record.get(), output.value()) : Optional.empty();
     }
 
     /** Whether each record of the transaction is signed by the masternode that it is about. */

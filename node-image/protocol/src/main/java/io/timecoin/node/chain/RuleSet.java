@@ -1,5 +1,6 @@
 package io.timecoin.node.chain;
 
+import java.util.List;
 import java.util.Optional;
 
 /** The sets of rules that this release knows (consensus.md, Rules). A block's header names its own by number. */
@@ -12,6 +13,8 @@ public enum RuleSet {
     THIRD(3);
 
     public static final RuleSet NEWEST = THIRD;
+
+    private static final List<RuleSet> ALL = List.of(values());
 
     private final int number;
 
@@ -26,7 +29,7 @@ public enum RuleSet {
 
     /** Nothing for rules of a later release. */
     public static Optional<RuleSet> of(int number) {
-        for (RuleSet rules : values()) {
+        for (RuleSet rules : ALL) {
             if (rules.number == number) {
                 return Optional.of(rules);
             }

@@ -11,8 +11,12 @@ public final class TransactionEffects {
     /** The changes of a transaction that spends these outputs: they go first. */
     static List<UtxoChange> of(Transaction transaction, List<Utxo> spent) {
         List<UtxoChange> changes = new ArrayList<>();
-        spent.forEach(utxo -> changes.add(new UtxoChange.Spent(utxo)));
-        Utxo.createdBy(transaction).forEach(utxo -> changes.add(new UtxoChange.Created(utxo)));
+        for (Utxo utxo : spent) {
+            changes.add(new UtxoChange.Spent(utxo));
+        }
+        for (Utxo utxo : Utxo.createdBy(transaction)) {
+            changes.add(new UtxoChange.Created(utxo));
+        }
         return changes;
     }
 

@@ -71,11 +71,11 @@ public record TransactionRules(
 
     /** What is wrong with a transaction whatever it spends, but for its signatures, which cost most. */
     public Optional<Invalid> faultOfForm(Transaction transaction) {
-        return faultOfParts(transaction)
-                .or(() -> faultOfSize(transaction))
-                .or(() -> faultOfInputForms(transaction))
-                .or(() -> faultOfReceivers(transaction))
-                .or(() -> faultOfMembership(transaction));
+        Optional<Invalid> fault = faultOfParts(transaction);
+        fault = fault.isPresent() ? fault : faultOfSize(transaction);
+        fault = fault.isPresent() ? fault : faultOfInputForms(transaction);
+        fault = fault.isPresent() ? fault : faultOfReceivers(transaction);
+        return fault.isPresent() ? fault : faultOfMembership(transaction);
     }
 
     /** Whether every owner signed. It needs no state, so any thread may check it ahead. */
@@ -127,9 +127,8 @@ public record TransactionRules(
             }
             spent.add(utxo.get());
         }
-        return faultOfAmounts(transaction, spent)
-                .<TransactionVerdict>map(invalid -> invalid)
-                .orElseGet(() -> new Valid(spent, feeOf(transaction, spent)));
+        Optional<Invalid> fault = faultOfAmounts(transaction, spent);
+        return fault.isPresent() ? fault.get() : new Valid(spent, feeOf(transaction, spent));
     }
 
     /** Whether it spends a known output of another key. Unlike {@link #checkInputs}, it passes over unknown outputs. */
@@ -227,9 +226,10 @@ public record TransactionRules(
                                 .formatted(output.value(), Fees.DUST));
             }
         }
-        return faultOfFee(
-                in.getAsLong() - out.getAsLong(),
-                inForce.chargesGains() ? Fees.gains(transaction, spent) : out.getAsLong());
+        long fee = in.getAsLong() - out.getAsLong();
+        // Addresses gain no more than the outputs hold, so most fees are enough without that sum.
+        boolean needsGains = inForce.chargesGains() && fee < Fees.leastByRate(out.getAsLong());
+        return faultOfFee(fee, needsGains ? Fees.gains(transaction, spent) : out.getAsLong());
     }
 
     private Optional<Invalid> faultOfFee(long fee, long charged) {
@@ -263,9 +263,9 @@ public record TransactionRules(
     }
 
     private boolean owns(TxInput input, Utxo spent) {
-        return SpendProof.parse(input.scriptSig())
-                .filter(proof -> OutputOwner.isOwner(proof.key(), spent.scriptPubkey(), network))
-                .isPresent();
+        Optional<SpendProof> proof = SpendProof.parse(input.scriptSig());
+        return proof.isPresent()
+                && OutputOwner.isOwner(proof.get().key(), spent.scriptPubkey(), network);
     }
 
     private static long feeOf(Transaction transaction, List<Utxo> spent) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A set of unspent outputs with changes that the set below does not know yet. What was found below is remembered, for it is
@@ -14,19 +15,22 @@ public final class UtxoOverlay implements UtxoSource {
     private static final int MOST_FOUND = 16_384;
 
     private final UtxoSource below;
+    private final Function<OutPoint, Optional<Utxo>> findBelow;
     private Map<OutPoint, Optional<Utxo>> changed = new LinkedHashMap<>();
     private Map<OutPoint, Optional<Utxo>> found = new LinkedHashMap<>();
 
     /** Without changes. */
     public UtxoOverlay(UtxoSource below) {
         this.below = below;
+        this.findBelow = below::find;
     }
 
     @Override
     public Optional<Utxo> find(OutPoint outpoint) {
-        return changed.containsKey(outpoint)
-                ? changed.get(outpoint)
-                : found.computeIfAbsent(outpoint, below::find);
+        if (changed.containsKey(outpoint)) {
+            return changed.get(outpoint);
+        }
+        return found.computeIfAbsent(outpoint, findBelow);
     }
 
     /** Finds these outputs at once, so that none of them has to be looked for later. */

@@ -49,7 +49,7 @@ public final class KeyStream {
     /** The stream of a key, always the same: eight bytes in each word, little-endian. The next call overwrites it. */
     public long[] of(Hash next) {
         // A cipher refuses to encrypt twice in a row with one key and nonce.
-        if (key.filter(next::equals).isEmpty()) {
+        if (key.isEmpty() || !key.get().equals(next)) {
             encryptZeros(next);
             key = Optional.of(next);
         }

@@ -21,6 +21,17 @@ public record PublicKey(Bytes bytes) implements Comparable<PublicKey> {
         return bytes.toHex();
     }
 
+    /** As generated, which takes several times as long under the node's compiler. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PublicKey that && bytes.equals(that.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+        return bytes.hashCode();
+    }
+
     @Override
     public int compareTo(PublicKey other) {
         return bytes.compareTo(other.bytes);

@@ -62,6 +62,11 @@ public final class PublicKeys {
 
     /** Whether these bytes are the one form of a point that a signature may hold: y below p, and no sign where x is zero. */
     static boolean isCanonicalPoint(Bytes point) {
+        int top = point.get(point.length() - 1) & Byte.MAX_VALUE;
+        // The y of every other form is 1, p − 1 or more.
+        if (top != 0 && top != Byte.MAX_VALUE) {
+            return true;
+        }
         BigInteger y = encodedY(point);
         boolean hasSign = point.get(point.length() - 1) < 0;
         boolean hasZeroX = y.equals(BigInteger.ONE) || y.equals(P.subtract(BigInteger.ONE));

@@ -31,6 +31,11 @@ final class SignatureForm {
         Bytes s = signature.bytes().slice(PublicKey.LENGTH, Signature.LENGTH);
         return PublicKeys.isCanonicalPoint(key.bytes())
                 && PublicKeys.isCanonicalPoint(r)
-                && PublicKeys.littleEndian(s.toArray()).compareTo(L) < 0;
+                && isBelowOrder(s);
+    }
+
+    private static boolean isBelowOrder(Bytes scalar) {
+        boolean isBelowTwoTo252 = (scalar.get(scalar.length() - 1) & 0xf0) == 0;
+        return isBelowTwoTo252 || PublicKeys.littleEndian(scalar.toArray()).compareTo(L) < 0;
     }
 }

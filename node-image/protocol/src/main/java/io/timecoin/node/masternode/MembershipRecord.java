@@ -130,7 +130,10 @@ public sealed interface MembershipRecord {
 
     /** Reads a script; nothing where it is no record of this network in its only form. */
     static Optional<MembershipRecord> parse(Bytes script, NetworkType network) {
-        if (script.length() > MAX_LENGTH || !script.startsWith(Bytes.utf8(PREFIX))) {
+        // Every record holds a key in hex, which is longer than any address.
+        if (script.length() <= Address.MAX_LENGTH
+                || script.length() > MAX_LENGTH
+                || !script.startsWith(Bytes.utf8(PREFIX))) {
             return Optional.empty();
         }
         try {

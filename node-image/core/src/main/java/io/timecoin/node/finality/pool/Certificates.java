@@ -33,7 +33,8 @@ public final class Certificates {
 
     /** The same for a transaction that is known to be in no block. */
     public Optional<FinalityCertificate> findPending(Hash txid) {
-        return Optional.ofNullable(newest.get(txid)).or(() -> stored.pendingCertificate(txid));
+        FinalityCertificate kept = newest.get(txid);
+        return kept != null ? Optional.of(kept) : stored.pendingCertificate(txid);
     }
 
     /** Stores a certificate in place of any other of its transaction. */

@@ -21,7 +21,8 @@ public final class Locks {
     }
 
     public Optional<OutputLock> find(OutPoint outpoint) {
-        return Optional.ofNullable(newest.get(outpoint)).or(() -> stored.lock(outpoint));
+        OutputLock lock = newest.get(outpoint);
+        return lock != null ? Optional.of(lock) : stored.lock(outpoint);
     }
 
     public void add(OutPoint outpoint, Hash txid, long lockedAt) {

@@ -21,7 +21,8 @@ public final class Outputs {
     }
 
     public Optional<Utxo> available(OutPoint outpoint) {
-        return pool.certifiedOutput(outpoint).or(() -> chain.unspent().find(outpoint));
+        Optional<Utxo> certified = pool.certifiedOutput(outpoint);
+        return certified.isPresent() ? certified : chain.unspent().find(outpoint);
     }
 
     /** True only if no block carries the transaction: its first input can still be spent. */

@@ -59,14 +59,19 @@ public final class PoolAdmission {
                 isFinal
                         ? orphans.hasRoomForFinal(candidate)
                         : origin != PaymentSource.CLIENT && orphans.hasRoom(candidate);
-        return refusalByRivals(candidate)
-                .or(() -> isFinal ? Optional.empty() : refusalByRoom(candidate))
-                .or(() -> isNew && !isFinal ? refusalByAncestors(candidate) : Optional.empty())
-                .or(() -> refusalByInputs(candidate, mayBeOrphan))
-                .or(() ->
-                        isNew
-                                ? refusalOf(rules.faultOfSignatures(candidate.transaction()))
-                                : Optional.empty());
+        Optional<SubmissionOutcome> refusal = refusalByRivals(candidate);
+        if (refusal.isEmpty() && !isFinal) {
+            refusal = refusalByRoom(candidate);
+        }
+        if (refusal.isEmpty() && !isFinal && isNew) {
+            refusal = refusalByAncestors(candidate);
+        }
+        if (refusal.isEmpty()) {
+            refusal = refusalByInputs(candidate, mayBeOrphan);
+        }
+        return refusal.isEmpty() && isNew
+                ? refusalOf(rules.faultOfSignatures(candidate.transaction()))
+                : refusal;
     }
 
     private static Optional<SubmissionOutcome> refusalOf(
