@@ -202,7 +202,11 @@ public final class LoadRun implements AutoCloseable {
         }
         counts.refused(refusal.reason());
         switch (refusal.reason()) {
-            case RpcException.UNREACHABLE -> link.broken();
+            case RpcException.UNREACHABLE -> {
+                if (link.broken()) {
+                    terminal.say(String.valueOf(refusal.getMessage()));
+                }
+            }
             case "INVALID", "CONFLICT" -> spends.giveUp(sent.txid());
             default -> {}
         }

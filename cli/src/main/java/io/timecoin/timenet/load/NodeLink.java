@@ -71,11 +71,12 @@ final class NodeLink implements AutoCloseable {
         return socket;
     }
 
-    /** The connection does not work any more. */
-    synchronized void broken() {
-        socket.ifPresent(RpcSocket::close);
-        lost += socket.isPresent() ? 1 : 0;
-        socket = Optional.empty();
+    /** The connection does not work any more. Returns whether that is news. */
+    synchronized boolean broken() {
+        boolean wasOpen = socket.isPresent();
+        close();
+        lost += wasOpen ? 1 : 0;
+        return wasOpen;
     }
 
     /** How often the connection was lost. */

@@ -70,7 +70,7 @@ final class SignedLoad implements AutoCloseable {
 
     /**
      * Sends each node its next batch when it has answered the last one, until so many payments more are accepted. That keeps it
-     * busy: it answers when a payment enters its mempool, and keeps four batches open until they are final.
+     * busy: it answers when a payment enters its mempool, and keeps several batches open until they are final.
      */
     void saturate(int payments) throws InterruptedException {
         int goal = accepted.size() + payments;

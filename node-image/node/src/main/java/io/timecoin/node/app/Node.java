@@ -124,15 +124,17 @@ final class Node implements AutoCloseable {
                         settings(setup, p2pAddress, clock.now().toEpochMilli()), signatures, chain);
         NoticeFeed feed = new NoticeFeed();
         RecoveryRequests recoveryRequests = new RecoveryRequests();
-        OpenPayments payments = new OpenPayments(clock::nanoTime);
         Submissions submissions =
-                new Submissions(payments, gateway.inbox()::add, runtime::finalized);
+                new Submissions(
+                        new OpenPayments(clock::nanoTime),
+                        gateway.inbox()::add,
+                        runtime::finalized);
         NodeMetrics metrics =
                 new NodeMetrics(registry, clock::now, setup.genesis().blockIntervalSeconds());
         metrics.showRebuild(store.rebuiltFor());
         EventLoop loop =
                 new EventLoop(
-                        timed.steps(core(core, metrics, payments)),
+                        timed.steps(core(core, metrics)),
                         timed.writes(store::write),
                         new ActPerformer(
                                 new SocketActs(gateway.network()),
@@ -189,15 +191,13 @@ final class Node implements AutoCloseable {
         return new Node(open, loop, queries, p2pAddress, rpc.address());
     }
 
-    private static EventLoop.StateMachine core(
-            NodeCore core, NodeMetrics metrics, OpenPayments payments) {
+    private static EventLoop.StateMachine core(NodeCore core, NodeMetrics metrics) {
         return (event, now) -> {
             List<NodeEffect> effects = core.step(event, now);
             metrics.show(core.finality().size());
             metrics.showMissedSlots(core.missedSlots());
             if (beginsHeartbeat(event)) {
                 metrics.show(core.status(now));
-                payments.shareWith(core.membership().set().size());
             }
             return effects;
         };

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 /**
  * Has all garbage collected when the heap has grown. What is under way for a block or two reaches the old generation,
  * and Java looks at that only when the heap is full: a hundred megabytes of garbage would stay with the node.
- * While payments flow it collects only shortly before Java would, because they wait for the pause.
+ * While payments flow it collects only when the heap is two thirds full, because they wait for the pause.
  */
 final class OldGarbage {
     /** Bytes that a syncing node lets gather. */
@@ -32,7 +32,7 @@ final class OldGarbage {
      * @param maxHeap bytes that it may take
      */
     OldGarbage(Runnable collector, Runnable releaseBuffers, LongSupplier heap, long maxHeap) {
-        this.nearlyFull = maxHeap / 4 * 3;
+        this.nearlyFull = maxHeap / 3 * 2;
         this.releaseBuffers = releaseBuffers;
         this.collector = collector;
         this.heap = heap;

@@ -14,14 +14,14 @@ import java.util.function.LongSupplier;
  * only wait on the links, and the votes for blocks behind them. Any thread may use it.
  */
 final class OpenPayments {
-    /** Payments on their way at once in a small network: at 2,000 a second over four nodes, those of 250 ms. */
-    static final int MOST = 128;
+    /** Room for payments on their way, to begin with and whenever they are slow. */
+    static final int LEAST = 64;
 
-    /** A vote waits behind the payments of all voters, so they share this many, down to {@link #LEAST} each. */
-    private static final int SHARED = 512;
+    /** Room while a crowd of payments is quick: the larger their batches, the less each costs. */
+    static final int MOST = 256;
 
-    /** Room in a large network, where few nodes may have all the clients. */
-    private static final int LEAST = 64;
+    /** Time to finality up to which the room grows. A vote waits about as long at each of a block's three steps. */
+    static final Duration QUICK = Duration.ofMillis(350);
 
     /** Whatever is not final by then may never be, as two payments with one coin are, and keeps no room. */
     static final Duration KEPT_FOR = Duration.ofSeconds(5);
@@ -57,18 +57,13 @@ final class OpenPayments {
     private long crowdedSince;
 
     private long crowdedUntil;
-    private int room = MOST;
+    private int room = LEAST;
 
     /** @param nanoTime a clock that never goes back */
     OpenPayments(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.crowdedSince = nanoTime.getAsLong();
+        this.crowdedSince = nanoTime.getAsLong() - OVERLOAD_ENDS_AFTER.toNanos() - 1;
         this.crowdedUntil = crowdedSince;
-    }
-
-    /** Sizes the room for a network of so many voters. */
-    synchronized void shareWith(int voters) {
-        room = Math.clamp(SHARED / voters, LEAST, MOST);
     }
 
     /**
@@ -79,6 +74,9 @@ final class OpenPayments {
      */
     synchronized void enter(Applicant applicant, Duration patience) {
         long now = nanoTime.getAsLong();
+        if (!isCrowded(now) && waiting.isEmpty()) {
+            room = LEAST;
+        }
         advance(now);
         if (open.containsKey(applicant.txid()) || hasRoom(now)) {
             admit(applicant, now);
@@ -95,8 +93,12 @@ final class OpenPayments {
         if (since == null) {
             return Optional.empty();
         }
-        advance();
-        return Optional.of(Duration.ofNanos(nanoTime.getAsLong() - since));
+        long now = nanoTime.getAsLong();
+        Duration took = Duration.ofNanos(now - since);
+        boolean grows = took.compareTo(QUICK) <= 0 && (isCrowded(now) || !waiting.isEmpty());
+        room = Math.clamp(grows ? room + 1 : room - 1, LEAST, MOST);
+        advance(now);
+        return Optional.of(took);
     }
 
     /** Admits or refuses the waiting payments whose time has come. There is no timer: whoever has waited long enough calls it. */
@@ -121,15 +123,18 @@ final class OpenPayments {
     }
 
     private void admit(Applicant applicant, long now) {
-        open.putIfAbsent(applicant.txid(), now);
-        if (open.size() > room) {
+        if (open.putIfAbsent(applicant.txid(), now) == null && open.size() > room) {
             open.pollFirstEntry();
         }
         applicant.admitted();
     }
 
+    private boolean isCrowded(long now) {
+        return now - crowdedUntil <= OVERLOAD_ENDS_AFTER.toNanos();
+    }
+
     private boolean isOverloaded(Duration patience, long now) {
-        if (now - crowdedUntil > OVERLOAD_ENDS_AFTER.toNanos()) {
+        if (!isCrowded(now)) {
             crowdedSince = now;
         }
         crowdedUntil = now;

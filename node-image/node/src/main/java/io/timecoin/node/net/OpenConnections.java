@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/** The connections of a network, within its limits. Used by the network's thread alone. */
+/** The connections of a network, within its limits. Used by the network's thread alone, unless a method says otherwise. */
 final class OpenConnections {
-    /** Small payments of all peers together that may wait at a light weight: 40 ms of work, which a vote waits behind. */
-    static final int LIGHT_PLACES = 512;
+    /** Small payments of all peers together that may wait at a light weight: 70 ms of work, which a vote waits behind. */
+    static final int LIGHT_PLACES = 768;
 
     private final Semaphore lightPlaces = new Semaphore(LIGHT_PLACES);
     private final SortedMap<ConnectionId, PeerConnection> open = new TreeMap<>();

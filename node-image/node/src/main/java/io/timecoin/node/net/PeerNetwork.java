@@ -46,7 +46,7 @@ public final class PeerNetwork {
     public static final int MAX_UNHANDLED = 16;
 
     /** The same for small payments, while few wait of all peers: to pause reading for 16 of them costs more than they do. */
-    public static final int MAX_UNHANDLED_PAYMENTS = 128;
+    public static final int MAX_UNHANDLED_PAYMENTS = 192;
 
     private static final int BACKLOG = 512;
     private static final long SHUTDOWN_MILLIS = 2_000;

@@ -165,7 +165,11 @@ final class DatabaseOptions implements AutoCloseable {
                     .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER)
                     .setMemtableWholeKeyFiltering(true);
         }
-        index = new ColumnFamilyOptions(column).setLevel0FileNumCompactionTrigger(NEW_INDEX_FILES);
+        index =
+                new ColumnFamilyOptions(column)
+                        .setLevel0FileNumCompactionTrigger(NEW_INDEX_FILES)
+                        // Far more rows are added to an index than are looked for in vain.
+                        .setMemtablePrefixBloomSizeRatio(0);
     }
 
     /** Without a log that was closed, a database does not open. The one option that the Java API sets by its name alone. */

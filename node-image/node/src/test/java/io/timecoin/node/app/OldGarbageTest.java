@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class OldGarbageTest {
-    private static final long MAX_HEAP = 160L << 20;
+    private static final long MAX_HEAP = 180L << 20;
     private static final long NEARLY_FULL = 120L << 20;
 
     private long alive = 10L << 20;

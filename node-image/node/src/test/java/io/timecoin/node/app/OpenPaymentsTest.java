@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenPaymentsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private static final Duration SLOW = OpenPayments.QUICK.plusMillis(1);
 
     private final AtomicLong time = new AtomicLong();
     private final OpenPayments open = new OpenPayments(time::get);
@@ -25,24 +25,14 @@ class OpenPaymentsTest {
 
     @BeforeEach
     void fill() {
-        IntStream.range(0, OpenPayments.MOST).forEach(this::enter);
-        assertThat(admitted).hasSize(OpenPayments.MOST);
+        IntStream.range(0, OpenPayments.LEAST).forEach(this::enter);
+        assertThat(admitted).hasSize(OpenPayments.LEAST);
         admitted.clear();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, 128", "4, 128", "6, 85", "10, 64", "100, 64"})
-    void moreVotersLeaveLessRoomToEach(int voters, int room) {
-        IntStream.range(0, OpenPayments.MOST).forEach(number -> open.leave(payment(number)));
-        open.shareWith(voters);
-
-        IntStream.range(0, 2 * OpenPayments.MOST).forEach(this::enter);
-
-        assertThat(admitted).hasSize(room);
     }
 
     @Test
     void paymentsThatWaitGetTheRoomOfFinalOnesInOrder() {
+        time.addAndGet(SLOW.toNanos());
         List.of(-1, -2, -3).forEach(this::enter);
         assertThat(admitted).isEmpty();
 
@@ -52,6 +42,41 @@ class OpenPaymentsTest {
 
         assertThat(admitted).containsExactly(-1, -2);
         assertThat(refused).isEmpty();
+    }
+
+    @Test
+    void quickPaymentsWidenTheRoomOfACrowdUpToItsLimit() {
+        assertThat(widen()).isEqualTo(OpenPayments.MOST);
+    }
+
+    @Test
+    void slowPaymentsNarrowItAgain() {
+        int inFlight = widen();
+        time.addAndGet(SLOW.toNanos());
+        int before = admitted.size();
+
+        admitted.subList(before - inFlight, before).stream()
+                .toList()
+                .forEach(number -> open.leave(payment(number)));
+
+        assertThat(admitted).hasSize(before + OpenPayments.LEAST);
+    }
+
+    @Test
+    void quickPaymentsWithoutACrowdLeaveTheRoomAsItIs() {
+        IntStream.range(0, OpenPayments.LEAST).forEach(number -> open.leave(payment(number)));
+
+        IntStream.rangeClosed(1, OpenPayments.MOST).forEach(number -> enter(-number));
+
+        assertThat(admitted).hasSize(OpenPayments.LEAST);
+    }
+
+    /** Has many payments wait while those before them are final at once; returns how many are then in flight. */
+    private int widen() {
+        IntStream.rangeClosed(1, 4 * OpenPayments.MOST).forEach(number -> enter(-number));
+        IntStream.range(0, OpenPayments.LEAST).forEach(number -> open.leave(payment(number)));
+        IntStream.rangeClosed(1, OpenPayments.MOST).forEach(number -> open.leave(payment(-number)));
+        return admitted.size() - OpenPayments.MOST;
     }
 
     @Test
@@ -91,9 +116,9 @@ class OpenPaymentsTest {
     void whatNeverBecomesFinalKeepsNoRoom() {
         time.addAndGet(OpenPayments.KEPT_FOR.toNanos());
 
-        IntStream.rangeClosed(1, OpenPayments.MOST + 1).forEach(number -> enter(-number));
+        IntStream.rangeClosed(1, OpenPayments.LEAST + 1).forEach(number -> enter(-number));
 
-        assertThat(admitted).hasSize(OpenPayments.MOST);
+        assertThat(admitted).hasSize(OpenPayments.LEAST);
     }
 
     @Test

@@ -24,14 +24,14 @@ class SubmissionsTest {
     /** Clients send again what they have not heard of, and most of it is final: they would keep all others out. */
     @Test
     void whatIsFinalAlreadyKeepsNoRoom() throws Exception {
-        for (int i = 0; i <= OpenPayments.MOST; i++) {
+        for (int i = 0; i <= OpenPayments.LEAST; i++) {
             assertThat(submit(payment(i), true)).isInstanceOf(SubmissionOutcome.Accepted.class);
         }
     }
 
     @Test
     void whatIsNotFinalYetKeepsRoomOnceHoweverOftenItComes() throws Exception {
-        for (int i = 0; i <= OpenPayments.MOST; i++) {
+        for (int i = 0; i <= OpenPayments.LEAST; i++) {
             submit(payment(7), false);
         }
 
@@ -40,7 +40,7 @@ class SubmissionsTest {
 
     @Test
     void aPaymentWithoutRoomIsBusyAndNeverReachesTheMempool() throws Exception {
-        for (int i = 0; i < OpenPayments.MOST; i++) {
+        for (int i = 0; i < OpenPayments.LEAST; i++) {
             submit(payment(i), false);
         }
 

@@ -10,6 +10,7 @@ import io.timecoin.node.crypto.Sha256;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,21 @@ class SparseKeysTest {
 
             assertThat(database.rows().getAll(Column.LOCKS, keys)).hasSameSizeAs(keys);
             assertThat(keys).allMatch(key -> database.rows().get(Column.LOCKS, key).isPresent());
+        }
+    }
+
+    @Test
+    void aColumnIsSurelyEmptyOnlyUntilItHasARowInThisStartOrAnEarlierOne() {
+        try (Database database = Database.create(directory.resolve("chain"))) {
+            assertThat(database.rows().isSurelyEmpty(Column.LOCKS)).isTrue();
+
+            put(database, List.of(Bytes.utf8("key")));
+
+            assertThat(database.rows().isSurelyEmpty(Column.LOCKS)).isFalse();
+        }
+        try (Database database = Database.open(directory.resolve("chain"))) {
+            assertThat(database.rows().isSurelyEmpty(Column.LOCKS)).isFalse();
+            assertThat(database.rows().isSurelyEmpty(Column.PENDING)).isTrue();
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class Ed25519Test {
@@ -80,6 +81,20 @@ class Ed25519Test {
                                 Signature.fromHex(text(vector, "signature_hex"))))
                 .as(text(vector, "case"))
                 .isEqualTo(vector.required("valid").booleanValue());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0f, true",
+        "ecd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010, true",
+        "edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010, false",
+        "0000000000000000000000000000000000000000000000000000000000000080, false"
+    })
+    void aScalarIsCanonicalBelowTheOrderOfTheBasePoint(String scalar, boolean canonical) {
+        PublicKey point = ed25519.signer(seed(1)).publicKey();
+
+        assertThat(SignatureForm.isCanonical(point, Signature.fromHex(point.toHex() + scalar)))
+                .isEqualTo(canonical);
     }
 
     /** Some libraries and builds take other encodings too. */
