@@ -3,23 +3,51 @@ package io.timecoin.node.store;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The files of an open store, as a kill of its process would leave them. */
 final class Crash {
     private Crash() {}
 
-    /** Copies them to a new data directory. Nothing may be written meanwhile. */
+    /** Copies them to a new data directory, again if RocksDB has flushed or compacted meanwhile. Nobody else may write. */
     static Path copy(Path data, Path to) throws IOException {
         Files.createDirectories(to.resolve("chain"));
-        for (Path file : files(data)) {
-            Files.copy(file, to.resolve("chain").resolve(file.getFileName()));
+        while (!copyAtRest(data, to)) {
+            for (Path file : files(to)) {
+                Files.delete(file);
+            }
         }
         return to;
+    }
+
+    private static boolean copyAtRest(Path data, Path to) throws IOException {
+        try {
+            Map<Path, Long> before = sizes(data);
+            for (Path file : before.keySet()) {
+                Files.copy(file, to.resolve("chain").resolve(file.getFileName()));
+            }
+            return before.equals(sizes(data));
+        } catch (NoSuchFileException compactedAway) {
+            if (!Files.isDirectory(data.resolve("chain"))) {
+                throw compactedAway;
+            }
+            return false;
+        }
+    }
+
+    private static Map<Path, Long> sizes(Path data) throws IOException {
+        Map<Path, Long> sizes = new HashMap<>();
+        for (Path file : files(data)) {
+            sizes.put(file, Files.size(file));
+        }
+        return sizes;
     }
 
     /** The write-ahead log that is being written. */
