@@ -168,7 +168,7 @@ final class DatabaseOptions implements AutoCloseable {
         index =
                 new ColumnFamilyOptions(column)
                         .setLevel0FileNumCompactionTrigger(NEW_INDEX_FILES)
-                        // Far more rows are added to an index than are looked for in vain.
+                        // No memtable Bloom filter: inserts far outnumber lookups of missing keys.
                         .setMemtablePrefixBloomSizeRatio(0);
     }
 
