@@ -10,7 +10,7 @@ kind: TimeNetwork
 metadata:
   name: mainnet
 spec:
-  image: time-node:1.1.0
+  image: time-node:1.2.0
   chain:
     network: Mainnet
     blockInterval: 10m

@@ -145,7 +145,7 @@ class ConsoleIT {
         try (TestBrowser browser = TestBrowser.open()) {
             Page page = browser.page(timenet.run("console").succeeded().output().strip());
             follow(page, "Rollout");
-            Process upgrade = timenet.start("upgrade", "--image", "time-node:1.1.1");
+            Process upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
             assertThat(page.locator(".node.busy").first()).isVisible();
             page.locator("#pause").click();
             assertThat(page.locator("#go-on")).isVisible();
@@ -156,14 +156,14 @@ class ConsoleIT {
             takePicture(page, "rollout");
 
             timenet.run("up").succeeded();
-            assertThat(page.locator("#image")).hasText("time-node:1.1.1");
+            assertThat(page.locator("#image")).hasText("time-node:1.2.1");
             assertThat(page.locator("#step")).hasText("Complete");
-            assertThat(status().version()).isEqualTo("1.1.1");
+            assertThat(status().version()).isEqualTo("1.2.1");
             Eventually.await("the end of the command that upgraded", () -> !upgrade.isAlive());
 
-            timenet.run("image", "build", "time-node:1.1.9", "--env", "TIME_NETWORK=Mainnet")
+            timenet.run("image", "build", "time-node:1.2.9", "--env", "TIME_NETWORK=Mainnet")
                     .succeeded();
-            assertThat(timenet.run("upgrade", "--image", "time-node:1.1.9").exitCode()).isOne();
+            assertThat(timenet.run("upgrade", "--image", "time-node:1.2.9").exitCode()).isOne();
 
             RolloutStatus failed = Objects.requireNonNull(status().rollout());
             assertThat(page.locator("#step")).hasText("RolledBack");

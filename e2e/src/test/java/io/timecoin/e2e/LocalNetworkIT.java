@@ -61,7 +61,7 @@ class LocalNetworkIT {
                 timenet.beside(
                         () ->
                                 assertThat(
-                                                timenet.run("upgrade", "--image", "time-node:1.1.1")
+                                                timenet.run("upgrade", "--image", "time-node:1.2.1")
                                                         .succeeded()
                                                         .output())
                                         .contains("RolloutComplete"),
@@ -73,15 +73,15 @@ class LocalNetworkIT {
 
         // A load ends well when every payment was kept and none was made twice.
         assertThat(load.succeeded().output()).containsPattern("lost +0");
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.1.1"));
+        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.1"));
         TimeNetworkStatus after = status();
-        assertThat(after.version()).isEqualTo("1.1.1");
+        assertThat(after.version()).isEqualTo("1.2.1");
         assertThat(after.history().getFirst().waves()).isEqualTo(MASTERNODES);
         assertThat(nodes.getFirst().height()).isGreaterThan(before);
         assertOneHash();
 
         timenet.run("rollback").succeeded();
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.1.0"));
+        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
 
         assertJsonOpensTheNetwork();
     }
@@ -108,10 +108,10 @@ class LocalNetworkIT {
 
     @Test
     void aRolloutGoesOnWhenItsSupervisorIsKilledInTheMiddle() throws Exception {
-        Process upgrade = timenet.start("upgrade", "--image", "time-node:1.1.1");
+        Process upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
         Eventually.await(
                 "a masternode with the new version",
-                () -> nodes.stream().anyMatch(node -> node.version().equals("1.1.1")));
+                () -> nodes.stream().anyMatch(node -> node.version().equals("1.2.1")));
         // The process itself would close what it has printed.
         upgrade.toHandle().destroy();
         upgrade.waitFor();
@@ -121,12 +121,12 @@ class LocalNetworkIT {
         ProcessHandle supervisor = supervisor().orElseThrow();
         assertThat(supervisor.destroyForcibly()).isTrue();
         Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
-        assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.1.0"));
+        assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
 
-        Path file = sameFileWithImage("time-node:1.1.1");
+        Path file = sameFileWithImage("time-node:1.2.1");
         timenet.run("up", file.toString()).succeeded();
 
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.1.1"));
+        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.1"));
         assertOneHash();
     }
 
@@ -135,7 +135,7 @@ class LocalNetworkIT {
     }
 
     private Path sameFileWithImage(String image) throws IOException {
-        String file = Files.readString(timenet.testnet()).replace("time-node:1.1.0", image);
+        String file = Files.readString(timenet.testnet()).replace("time-node:1.2.0", image);
         return Files.writeString(folder.resolve("changed.yaml"), file);
     }
 

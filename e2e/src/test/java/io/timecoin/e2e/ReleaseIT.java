@@ -54,7 +54,7 @@ class ReleaseIT {
             new Timenet(folder)
                     .release("--output", dist.toString(), "--registry", registry, "--base", base)
                     .succeeded();
-            nodeIndex = images.manifest("time/time-node", "1.1.0").orElseThrow();
+            nodeIndex = images.manifest("time/time-node", "1.2.0").orElseThrow();
             String digest = nodeIndex.at("/manifests/0/digest").asText();
             JsonNode node = images.manifest("time/time-node", digest).orElseThrow();
             nodeConfig =
@@ -77,9 +77,9 @@ class ReleaseIT {
 
     @Test
     void theProgramsOfTheArchiveRunWithoutAJdk() throws IOException {
-        assertThat(installed("timenet", "--version")).startsWith("timenet 1.1.0");
-        assertThat(installed("time-cli", "--version")).startsWith("time-cli 1.1.0");
-        assertThat(installed("time-node", "--version")).startsWith("time-node 1.1.0");
+        assertThat(installed("timenet", "--version")).startsWith("timenet 1.2.0");
+        assertThat(installed("time-cli", "--version")).startsWith("time-cli 1.2.0");
+        assertThat(installed("time-node", "--version")).startsWith("time-node 1.2.0");
     }
 
     @Test
@@ -92,7 +92,7 @@ class ReleaseIT {
 
     @Test
     void theArchiveHasTheExamplesAndBuildsTheOperatorsImage(@TempDir Path home) throws Exception {
-        Path install = folder.resolve("unpacked/time-1.1.0");
+        Path install = folder.resolve("unpacked/time-1.2.0");
         assertThat(install.resolve("share/doc/time-node/examples/testnet.yaml")).isNotEmptyFile();
         try (LoopbackRegistry images = new LoopbackRegistry(home)) {
             run(
@@ -101,19 +101,19 @@ class ReleaseIT {
                     "timenet",
                     "image",
                     "build",
-                    images.address() + "/time-operator:1.1.0",
+                    images.address() + "/time-operator:1.2.0",
                     "--push",
                     "--base",
                     images.pushJava());
 
-            assertThat(images.manifest("time-operator", "1.1.0")).isPresent();
+            assertThat(images.manifest("time-operator", "1.2.0")).isPresent();
         }
     }
 
     /** Only the name of the system is that of a Mac, and the libraries are those that its build fetches for Linux. */
     @Test
     void onMacOsAnImageForKindStandsOnALinuxJava(@TempDir Path home) throws Exception {
-        Path install = folder.resolve("unpacked/time-1.1.0");
+        Path install = folder.resolve("unpacked/time-1.2.0");
         Path natives = install.resolve("lib/time-coin").resolve(Distribution.NATIVES);
         Files.createSymbolicLink(
                 natives.resolveSibling("native-" + Processor.here().label()),
@@ -127,7 +127,7 @@ class ReleaseIT {
                             "timenet",
                             "image",
                             "build",
-                            "time-node:1.1.0",
+                            "time-node:1.2.0",
                             "--output=" + archive,
                             "--base=" + images.pushJava());
             build.environment().put("JAVA_TOOL_OPTIONS", "-Dos.name=Darwin");
@@ -142,7 +142,7 @@ class ReleaseIT {
     /** As upgrade.md describes it. The earlier release is this one with another JVM flag, which makes it another build. */
     @Test
     void aNetworkOfAnEarlierArchiveIsUpgradedAndOutlivesIt(@TempDir Path home) throws IOException {
-        Path current = folder.resolve("unpacked/time-1.1.0");
+        Path current = folder.resolve("unpacked/time-1.2.0");
         Path earlier = home.resolve("time-1.0.0");
         Command.run("cp", "-R", current.toString(), earlier.toString());
         Path root = earlier.resolve("lib/time-coin");
@@ -179,9 +179,9 @@ class ReleaseIT {
                     "--port-base=" + ports.block().base());
 
             assertThat(run(current, home, "timenet", "up"))
-                    .contains("timenet upgrade --image time-node:1.1.0");
-            assertThat(run(current, home, "timenet", "upgrade", "--image", "time-node:1.1.0"))
-                    .contains("RolloutComplete: time-node:1.1.0")
+                    .contains("timenet upgrade --image time-node:1.2.0");
+            assertThat(run(current, home, "timenet", "upgrade", "--image", "time-node:1.2.0"))
+                    .contains("RolloutComplete: time-node:1.2.0")
                     .doesNotContain("same build");
             assertThat(Processes.runningFrom(earlier)).isEmpty();
 
@@ -199,7 +199,7 @@ class ReleaseIT {
 
     @Test
     void everyCommandHasAManPage() throws IOException {
-        Path pages = folder.resolve("unpacked/time-1.1.0/share/man/man1");
+        Path pages = folder.resolve("unpacked/time-1.2.0/share/man/man1");
 
         assertThat(pages.resolve("timenet-image-build.1"))
                 .content()
@@ -216,7 +216,7 @@ class ReleaseIT {
 
         assertThat(debian.resolve("control"))
                 .content()
-                .contains("Version: 1.1.0\n")
+                .contains("Version: 1.2.0\n")
                 .containsPattern("Depends: .*libstdc\\+\\+6")
                 .containsPattern("Installed-Size: \\d+\n");
         assertThat(debian.resolve("postinst")).isExecutable();
@@ -271,7 +271,7 @@ class ReleaseIT {
             long missed = owners.chain().missedSlots();
 
             for (int round = 1; round <= Integer.getInteger("owners.rounds", 1); round++) {
-                owners.upgrade("time-node:1.1." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
+                owners.upgrade("time-node:1.2." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
 
                 if (IS_IDLE) {
                     assertThat(owners.chain().missedSlots())
@@ -299,7 +299,7 @@ class ReleaseIT {
                 """,
                 packages.toString(),
                 "next.deb",
-                "1.1.1");
+                "1.2.1");
         return packages;
     }
 
@@ -315,11 +315,11 @@ class ReleaseIT {
     @Test
     void aNodeOfTheImageReportsTheVersionThatANetworkAsksFor() {
         assertThat(nodeConfig.at("/config/Env").valueStream().map(JsonNode::asText))
-                .contains("TIME_VERSION=1.1.0");
+                .contains("TIME_VERSION=1.2.0");
     }
 
     private static String installed(String program, String... arguments) throws IOException {
-        return run(folder.resolve("unpacked/time-1.1.0"), folder, program, arguments);
+        return run(folder.resolve("unpacked/time-1.2.0"), folder, program, arguments);
     }
 
     private static String run(Path install, Path home, String program, String... arguments)

@@ -35,14 +35,14 @@ public final class SharedImages {
         private static Path build() {
             Machine machine = machine();
             ImageSource source = new ImageSource(machine);
-            for (String version : List.of("1.1.0", "1.1.1")) {
+            for (String version : List.of("1.2.0", "1.2.1")) {
                 source.build(new ImageReference("time-node", version), Map.of());
             }
             return machine.directories().images();
         }
     }
 
-    /** The folder of {@code time-node:1.1.0} and {@code 1.1.1} for processes of this machine. */
+    /** The folder of {@code time-node:1.2.0} and {@code 1.2.1} for processes of this machine. */
     static Path ofNodes() {
         return OfNodes.FOLDER;
     }

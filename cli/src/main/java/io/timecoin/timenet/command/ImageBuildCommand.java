@@ -54,7 +54,7 @@ final class ImageBuildCommand implements Callable<Integer> {
             paramLabel = "IMAGE",
             arity = "0..*",
             description =
-                    "name:tag, such as time-node:1.1.1, time-operator:1.1.0 or time-testnet:1.1.0, or only a node's "
+                    "name:tag, such as time-node:1.2.1, time-operator:1.2.0 or time-testnet:1.2.0, or only a node's "
                             + "tag. Nodes report the tag as their version.")
     private List<String> names = new ArrayList<>();
 

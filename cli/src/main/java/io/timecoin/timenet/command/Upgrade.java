@@ -28,7 +28,7 @@ final class Upgrade implements Callable<Integer> {
             required = true,
             paramLabel = "NAME:TAG",
             description =
-                    "The image, such as time-node:1.1.1; built from this checkout if missing.")
+                    "The image, such as time-node:1.2.1; built from this checkout if missing.")
     private String image = "";
 
     Upgrade(Machine machine) {

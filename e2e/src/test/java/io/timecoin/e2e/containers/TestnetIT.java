@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
 class TestnetIT {
-    private static final String IMAGE = "time-testnet:1.1.0-containers";
+    private static final String IMAGE = "time-testnet:1.2.0-containers";
     private static final BigDecimal INITIAL = new BigDecimal("10000");
 
     private final String volume = "time-testnet-" + UUID.randomUUID();
@@ -80,7 +80,7 @@ class TestnetIT {
                         .test(
                                 java17.get(),
                                 example("xml"),
-                                example("java").replace("time-testnet:1.1.0", IMAGE));
+                                example("java").replace("time-testnet:1.2.0", IMAGE));
 
         assertThat(output)
                 .contains("Java version: 17", "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
@@ -188,7 +188,7 @@ class TestnetIT {
                         kind: TimeNetwork
                         metadata: {name: own}
                         spec:
-                          image: time-node:1.1.0
+                          image: time-node:1.2.0
                           chain: {network: Mainnet}
                           masternodes: [{name: own, tier: Gold, replicas: 3}]
                         """);

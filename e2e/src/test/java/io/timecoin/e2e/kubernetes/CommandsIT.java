@@ -33,21 +33,21 @@ class CommandsIT {
     @Test
     void aNetworkIsBroughtUpSeenUpgradedTakenBackAndTakenDown() {
         assertThat(run("up", timenet.testnet().toString()).succeeded().output())
-                .contains("RolloutComplete", "testnet  Running  version 1.1.0", "connections 6/6");
+                .contains("RolloutComplete", "testnet  Running  version 1.2.0", "connections 6/6");
         assertThat(run("ls").succeeded().output()).contains("testnet  Running");
 
         upgradeUnderLoad();
         assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output())
                 .contains("nothing to do");
-        assertThat(status().version()).isEqualTo("1.1.1");
+        assertThat(status().version()).isEqualTo("1.2.1");
         assertThat(run("up", timenet.testnet().toString(), "-o", "json").succeeded().output())
                 .contains(
-                        "testnet stays with time-node:1.1.1",
+                        "testnet stays with time-node:1.2.1",
                         "http://testnet-rpc." + network.namespace() + ".svc:24101")
                 .containsPattern("\"token\" : \"[0-9a-f]{64}\"");
 
         run("rollback").succeeded();
-        assertThat(status().version()).isEqualTo("1.1.0");
+        assertThat(status().version()).isEqualTo("1.2.0");
         assertThat(run("logs", "gold-0").succeeded().output()).contains("node started");
 
         Timenet.Answer refused = run("down");

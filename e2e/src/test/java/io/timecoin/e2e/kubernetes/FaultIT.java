@@ -61,7 +61,7 @@ class FaultIT {
             killOperators();
             TimeNetworkStatus after = network.awaitComplete();
 
-            assertThat(after.version()).isEqualTo("1.1.1");
+            assertThat(after.version()).isEqualTo("1.2.1");
             assertThat(TestNetwork.lastRollout(after).waves()).isEqualTo(4);
             assertThat(TestNetwork.MASTERNODES)
                     .allSatisfy(node ->

@@ -7,16 +7,16 @@ import java.util.Map;
 
 /** The images that the tests use, built from this checkout once for all clusters. */
 final class Images {
-    static final String NODE = "time-node:1.1.0";
-    static final String NEXT_NODE = "time-node:1.1.1";
+    static final String NODE = "time-node:1.2.0";
+    static final String NEXT_NODE = "time-node:1.2.1";
 
     /** Its nodes say that they are of another network, so that nobody shakes hands with them. */
-    static final String FOREIGN_NODE = "time-node:1.1.2";
+    static final String FOREIGN_NODE = "time-node:1.2.2";
 
     static final String NOWHERE = "time-node:9.9.9";
 
-    static final String OPERATOR = "time-operator:1.1.0";
-    static final String NEXT_OPERATOR = "time-operator:1.1.1";
+    static final String OPERATOR = "time-operator:1.2.0";
+    static final String NEXT_OPERATOR = "time-operator:1.2.1";
 
     /** Archives for a cluster that only upgrades. Every worker unpacks each of them. */
     static final List<Path> FOR_UPGRADES =

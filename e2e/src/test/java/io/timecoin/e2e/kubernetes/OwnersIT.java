@@ -73,8 +73,8 @@ class OwnersIT {
         first.upgradeTo(Images.NEXT_NODE);
         second.upgradeTo(Images.NEXT_NODE);
 
-        assertThat(first.awaitComplete().version()).isEqualTo("1.1.1");
-        assertThat(second.awaitComplete().version()).isEqualTo("1.1.1");
+        assertThat(first.awaitComplete().version()).isEqualTo("1.2.1");
+        assertThat(second.awaitComplete().version()).isEqualTo("1.2.1");
         Eventually.await(
                 "a connection with each masternode of the first owner",
                 () -> second.node("free-0").filter(node -> node.peers().size() == 4).isPresent());
@@ -104,7 +104,7 @@ class OwnersIT {
         kind: TimeNetwork
         metadata: {name: testnet, namespace: %s}
         spec:
-          image: time-node:1.1.0
+          image: time-node:1.2.0
           chain:
             network: Testnet
             join: {genesisHash: "%s", trusted: {height: %d, hash: "%s"}}

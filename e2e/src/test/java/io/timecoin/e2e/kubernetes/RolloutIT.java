@@ -56,10 +56,10 @@ class RolloutIT {
         network.upgradeTo(Images.NEXT_NODE);
         TimeNetworkStatus after = network.awaitComplete();
 
-        assertThat(after.version()).isEqualTo("1.1.1");
+        assertThat(after.version()).isEqualTo("1.2.1");
         assertThat(TestNetwork.lastRollout(after).waves()).isEqualTo(4);
         assertThat(network.height()).isGreaterThan(height);
-        assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, "1.1.1"));
+        assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, "1.2.1"));
         network.assertEncrypted();
         network.assertOneHash();
     }

@@ -95,7 +95,7 @@ class WorkersIT {
 
         TimeNetworkStatus after = network.awaitComplete();
 
-        assertThat(after.version()).isEqualTo("1.1.1");
+        assertThat(after.version()).isEqualTo("1.2.1");
         assertThat(TestNetwork.lastRollout(after).waves()).isGreaterThan(1);
         network.assertOneHash();
     }
