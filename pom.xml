@@ -38,6 +38,12 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Replaced by tools that instrument tests; Surefire reads it late. -->
     <argLine/>
+    <!-- A plain build runs the quick tests; the profile "all" adds the rest. CONTRIBUTING.md describes the tags. -->
+    <tests.excluded>slow,nightly</tests.excluded>
+    <skipITs>true</skipITs>
+    <!-- Several times what the slowest test takes on a busy machine. A test past it fails with a thread dump. -->
+    <tests.timeout>5m</tests.timeout>
+    <integration-tests.timeout>15m</integration-tests.timeout>
     <!-- A release publishes what other programs build on, and lists what the programs are made of that people run. -->
     <library.skip>false</library.skip>
     <program.skip>true</program.skip>
@@ -386,6 +392,11 @@
             <!-- These tests mostly wait: the second compiler would only take the processor from what they wait for. -->
             <argLine>@{argLine} ${huge.pages} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${integration-tests.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+            </systemPropertyVariables>
           </configuration>
           <executions>
             <execution>
@@ -488,13 +499,26 @@
           </includes>
           <argLine>@{argLine} ${huge.pages} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <excludedGroups>${tests.excluded}</excludedGroups>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
+            <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
 
-  <!-- One native library per platform: the classifiers of those libraries that have one. -->
   <profiles>
+    <profile>
+      <id>all</id>
+      <properties>
+        <tests.excluded>nightly</tests.excluded>
+        <skipITs>false</skipITs>
+      </properties>
+    </profile>
+    <!-- One native library per platform: the classifiers of those libraries that have one. -->
     <profile>
       <id>linux-x86_64</id>
       <activation>
