@@ -2,7 +2,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/time-cluster
-bin=$cache/$(cd "$here" && cat go.mod go.sum ./*.go pause/*.go | sha256sum | cut -c1-16)
+packaged=${CLUSTER_BINARIES:+$(realpath -m "$CLUSTER_BINARIES")}
+bin=$cache/$(cd "$here" && { cat go.mod go.sum ./*.go pause/*.go && echo "$packaged"; } | sha256sum | cut -c1-16)
 state=$cache/state           # everything of the running cluster; removed by down
 netns=time-cluster
 export GOFLAGS=-buildvcs=false CGO_ENABLED=0
@@ -18,29 +19,53 @@ require_machine() {
     done
 }
 
-# build NAME PACKAGE [TAGS] makes the binary NAME once.
-build() {
-    [ -x "$bin/$1" ] && return
-    mkdir -p "$bin"
-    local version commit x flags="-s -w"
+# version_flags prints the linker flags that tell Kubernetes its own version.
+version_flags() {
+    local version commit x
     version=$(cd "$here" && go list -m -f '{{.Version}}' k8s.io/kubernetes)
     commit=$(cd "$here" && go mod download -json "k8s.io/kubernetes@$version" | sed -n 's/.*"Hash": "\(.*\)".*/\1/p')
     for x in gitVersion="$version" gitMajor="${version:1:1}" gitMinor="$(cut -d. -f2 <<<"$version")" \
         gitTreeState=clean gitCommit="${commit:-unknown}" buildDate=1970-01-01T00:00:00Z; do
-        flags+=" -X k8s.io/component-base/version.$x -X k8s.io/client-go/pkg/version.$x"
+        printf ' -X %s' "k8s.io/component-base/version.$x" "k8s.io/client-go/pkg/version.$x"
     done
+}
+
+# build NAME PACKAGE [TAGS] makes the binary NAME once.
+build() {
+    [ -x "$bin/$1" ] && return
+    mkdir -p "$bin"
+    local flags="-s -w"
+    [ -n "$packaged" ] || flags+=$(version_flags)
     echo "building $1" >&2
-    (cd "$here" && go build -trimpath -tags "${3:-}" -ldflags "$flags" -o "$bin/$1.new" "$2" >&2)
+    (cd "$here" && go build -trimpath -tags "${3:-}" -ldflags "$flags" -o "$bin/$1.new" "$2" 2>&1) |
+        sed '/^go: downloading /d' >&2
     mv "$bin/$1.new" "$bin/$1"
+}
+
+# require_packaged PROGRAM... exits unless CLUSTER_BINARIES has all of the programs.
+require_packaged() {
+    local program
+    for program; do
+        [ -x "$packaged/$program" ] || {
+            echo "CLUSTER_BINARIES is $packaged, which has no $program; install it there, or unset the variable to compile it" >&2
+            exit 1
+        }
+    done
 }
 
 # build_cluster makes the whole cluster's programs, in $bin.
 build_cluster() {
-    local program
-    build time-cluster .
-    for program in etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet kubectl coredns; do
-        ln -sf time-cluster "$bin/$program"
-    done
+    local program programs=(etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet kubectl coredns)
+    if [ -n "$packaged" ]; then
+        require_packaged "${programs[@]}"
+        build time-cluster . packaged
+        ln -sf "${programs[@]/#/$packaged/}" "$bin"
+    else
+        build time-cluster .
+        for program in "${programs[@]}"; do
+            ln -sf time-cluster "$bin/$program"
+        done
+    fi
     if [ ! -f "$bin/pause.tar" ]; then
         build pause-image/pause ./pause
         "$bin/time-cluster" image localhost/pause:1 "$bin/pause-image" /pause >"$bin/pause.tar.new"
