@@ -42,7 +42,7 @@
 
   <build>
     <plugins>
-      <!-- The baseline holds the types that the wallet's public signatures reach. -->
+      <!-- The baseline holds the types that the public signatures of wallet and api reach. -->
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>

@@ -2,35 +2,84 @@ package io.timecoin.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.crypto.Hash;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The file of a released wallet opens with all that it holds, and is kept. */
 class ReleasedWalletTest {
-    private static final Path RELEASED = Path.of("src/test/resources/released/wallet");
+    private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String PASSPHRASE = "released-main";
+
+    record Release(String file, List<String> addresses, AddressBook book, List<Order> orders) {
+        @Override
+        public String toString() {
+            return file;
+        }
+    }
 
     @TempDir private Path folder;
 
-    @Test
-    void aReleasedWalletOpensAndIsWrittenAgain() throws Exception {
-        Path file = Files.copy(RELEASED, folder.resolve("wallet"));
+    static Stream<Release> releases() {
+        String shop = "TIME0ELGdjRAqMkEeTQPoiMAhe1d2kn9AbjZrA";
+        List<Recipient> paid =
+                List.of(
+                        new Recipient(
+                                Address.parse("TIME0sT2dGUBEDs4KUUwNGjsQYrKx4Uxvzb3f"),
+                                1_250_000_000));
+        Hash txid =
+                Hash.fromHex("cd9d107b9cb2493b944db1d47e5e34028b82f8d7a92d2afc3d93980551603635");
+        return Stream.of(
+                new Release(
+                        "wallet",
+                        List.of(
+                                "TIME08qcCd1KrzrKAV2tzXXzPFfhxKPAVk1eQn",
+                                "TIME07bkSXuK5CeKkYDUjnuumr2ZcWkHsYhL2S"),
+                        AddressBook.EMPTY,
+                        List.of()),
+                new Release(
+                        "wallet-7bb9fdc5",
+                        List.of("TIME0JWUcD83EX8oxgYKJ1NEPMr55Bexoipi1D", shop),
+                        new AddressBook(Map.of(Address.parse(shop), "shop"), List.of()),
+                        List.of()),
+                new Release(
+                        "wallet-0f7cba31",
+                        List.of("TIME0qVSd9jBRm6NmBb5YcoMzQrFLkh3Tt9To"),
+                        AddressBook.EMPTY,
+                        List.of(
+                                new Order(
+                                        Optional.of("order-1"),
+                                        paid,
+                                        false,
+                                        List.of(new Order.Part(txid, paid, 1_250_000))))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void aReleasedWalletOpensAndIsWrittenAgain(Release release) throws Exception {
+        Path file = Files.copy(RELEASED.resolve(release.file()), folder.resolve("wallet"));
         Wallet changed;
 
         try (WalletFile wallet = WalletFile.open(file, PASSPHRASE.toCharArray())) {
             assertThat(wallet.wallet().keys().keySet())
                     .extracting(Object::toString)
-                    .containsExactly(
-                            "TIME08qcCd1KrzrKAV2tzXXzPFfhxKPAVk1eQn",
-                            "TIME07bkSXuK5CeKkYDUjnuumr2ZcWkHsYhL2S");
+                    .containsExactlyElementsOf(release.addresses());
             assertThat(wallet.wallet().pending()).isEmpty();
             changed = wallet.update(Wallet::withNewAddress);
         }
 
         try (WalletFile wallet = WalletFile.open(file, PASSPHRASE.toCharArray())) {
             assertThat(wallet.wallet()).isEqualTo(changed);
+            assertThat(wallet.wallet().book()).isEqualTo(release.book());
+            assertThat(wallet.wallet().orders()).isEqualTo(release.orders());
         }
     }
 }

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * names from the day on which it gets a field more; released nodes read it with and without.
  */
 class ReleasedMessagesTest {
-    /** A message a line: as JSON, and in hexadecimal digits as CBOR. */
+    /** A message a line: as JSON, and in hexadecimal digits as CBOR. Later releases come later. */
     private static final Path RELEASED = Path.of("src/test/resources/released/messages.txt");
 
     private final MessageCodec codec = new MessageCodec();
@@ -24,10 +27,23 @@ class ReleasedMessagesTest {
     @Test
     void everyReleasedMessageIsReadAndWrittenAsItWas() throws IOException {
         if (Boolean.getBoolean("released.update")) {
-            Files.write(RELEASED, samples().map(this::line).toList());
+            List<String> earlier = Files.readAllLines(RELEASED);
+            Stream<Message> all =
+                    Stream.concat(earlier.stream().map(line -> parse(json(line))), samples());
+            Files.write(
+                    RELEASED,
+                    Stream.concat(earlier.stream(), all.map(this::line)).distinct().toList());
         }
+        List<String> lines = Files.readAllLines(RELEASED);
+        Map<String, String> newest =
+                lines.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        ReleasedMessagesTest::json,
+                                        line -> line,
+                                        (_, later) -> later));
 
-        assertThat(Files.readAllLines(RELEASED))
+        assertThat(lines)
                 .hasSizeGreaterThan(60)
                 .allSatisfy(released -> {
                     String[] encodings = released.split("\t", 2);
@@ -36,11 +52,20 @@ class ReleasedMessagesTest {
 
                     assertThat(json).isInstanceOf(Parsed.Ok.class).isEqualTo(cbor);
                     Message message = ((Parsed.Ok) json).message();
-                    String written = hasFieldsSince(message) ? encodings[0] : released;
+                    String written = hasFieldsSince(message) ? newest.get(encodings[0]) : released;
                     assertThat(line(message)).startsWith(written);
                 });
     }
 
+    private static String json(String line) {
+        return line.substring(0, line.indexOf('\t'));
+    }
+
+    private Message parse(String json) {
+        return ((Parsed.Ok) codec.parse(json.getBytes(StandardCharsets.UTF_8))).message();
+    }
+
+    /** These got a field after their first release, so they are written as the newest release wrote them. */
     private static boolean hasFieldsSince(Message message) {
         return message instanceof ExtensionMessage.ChainStatus
                 || message instanceof FinalityMessage.LockReports
@@ -57,8 +82,7 @@ class ReleasedMessagesTest {
         Stream<Message> protocol =
                 Vectors.list("messages.json", "messages")
                         .map(one -> one.required("line").textValue())
-                        .map(line -> codec.parse(line.getBytes(StandardCharsets.UTF_8)))
-                        .map(parsed -> ((Parsed.Ok) parsed).message());
+                        .map(this::parse);
         return Stream.concat(protocol, ExtensionLinesTest.ourMessages());
     }
 }
