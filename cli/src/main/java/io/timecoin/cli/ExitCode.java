@@ -1,5 +1,7 @@
 package io.timecoin.cli;
 
+import io.timecoin.api.text.CheckedOutput;
+
 /** What the process ends with; documented in {@code timenet --help}. */
 public enum ExitCode {
     OK(0),
@@ -7,7 +9,8 @@ public enum ExitCode {
     BAD_INPUT(2),
     NOT_FOUND(3),
     TIMED_OUT(4),
-    SUPERSEDED(5);
+    SUPERSEDED(5),
+    OUTPUT_LOST(CheckedOutput.EXIT_CODE);
 
     private final int number;
 

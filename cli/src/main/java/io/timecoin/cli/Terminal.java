@@ -1,13 +1,16 @@
 package io.timecoin.cli;
 
+import io.timecoin.api.text.CheckedOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine;
 
 /**
  * Where a command writes, and reads what it has asked.
@@ -54,7 +57,36 @@ public record Terminal(
         boolean watched =
                 Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
         Drawing drawing = watched ? Drawing.of(System.getenv()) : Drawing.NONE;
-        return new Terminal(System.out, System.err, watched, System.in, drawing);
+        return new Terminal(
+                CheckedOutput.standardOutput(),
+                CheckedOutput.standardError(),
+                watched,
+                System.in,
+                drawing);
+    }
+
+    /** Runs a command line and returns its exit code, which is never 0 if its output could not be written. */
+    public int execute(CommandLine program, String... arguments) {
+        PrintWriter help = new PrintWriter(out, true, out.charset());
+        int code = program.setOut(help).execute(arguments);
+        help.flush();
+        return out instanceof CheckedOutput checked
+                ? checked.exitCode(program.getCommandName(), code, err)
+                : code;
+    }
+
+    /** Whether some of the result could not be written. A closed pipe does not count. */
+    public boolean outFailed() {
+        return failed(out);
+    }
+
+    /** Whether some of what was said besides could not be written. A closed pipe does not count. */
+    public boolean errFailed() {
+        return failed(err);
+    }
+
+    private static boolean failed(PrintStream stream) {
+        return stream instanceof CheckedOutput checked && checked.failure().isPresent();
     }
 
     /** Whether lines can be redrawn in place. */

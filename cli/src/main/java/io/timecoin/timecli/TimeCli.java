@@ -26,10 +26,11 @@ public final class TimeCli {
 
     /** Runs one command and returns its exit code. */
     public static int run(Machine machine, String... arguments) {
-        return TimeCliCommand.commandLine(machine)
-                .setExecutionExceptionHandler(
-                        (failure, _, _) -> report(failure, machine.terminal()))
-                .execute(arguments);
+        Terminal terminal = machine.terminal();
+        return terminal.execute(
+                TimeCliCommand.commandLine(machine)
+                        .setExecutionExceptionHandler((failure, _, _) -> report(failure, terminal)),
+                arguments);
     }
 
     private static int report(Exception failure, Terminal terminal) {

@@ -3,6 +3,7 @@ package io.timecoin.timecli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.api.ApiMethod;
 import io.timecoin.api.OpenRpc;
+import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.timecli.finality.FinalityCommand;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
             "2:invalid input; nothing was sent",
             "3:no such node, wallet, block or transaction",
             "4:the payment is pending: do not pay again; wallet resend completes it",
+            CheckedOutput.EXIT_CODE_HELP,
         })
 public final class TimeCliCommand {
     private TimeCliCommand() {}

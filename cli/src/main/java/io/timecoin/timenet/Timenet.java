@@ -21,7 +21,7 @@ public final class Timenet {
 
     /** Runs one command and returns its exit code. */
     public static int run(Machine machine, String... arguments) {
-        return commandLine(machine).execute(arguments);
+        return machine.terminal().execute(commandLine(machine), arguments);
     }
 
     /** The whole command line, working with this machine. */

@@ -1,5 +1,6 @@
 package io.timecoin.timecli;
 
+import io.timecoin.cli.FullDisk;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.machine.Directories;
 import io.timecoin.cli.machine.Machine;
@@ -25,6 +26,8 @@ final class WalletShell implements AutoCloseable {
     private final String address;
     private final ByteArrayOutputStream results = new ByteArrayOutputStream();
     private final ByteArrayOutputStream besides = new ByteArrayOutputStream();
+    private PrintStream out = stream(results);
+    private PrintStream err = stream(besides);
 
     WalletShell(Path folder) throws IOException {
         this(folder, WithStubNode.GENESIS);
@@ -54,6 +57,19 @@ final class WalletShell implements AutoCloseable {
 
     WalletFile open() throws WalletException, IOException {
         return WalletFile.open(wallet(), "correct horse".toCharArray());
+    }
+
+    void fillDiskOfOut() {
+        out = FullDisk.output();
+    }
+
+    void fillDiskOfErr() {
+        err = FullDisk.output();
+    }
+
+    void freeDisk() {
+        out = stream(results);
+        err = stream(besides);
     }
 
     /** As a program does. */
@@ -93,8 +109,8 @@ final class WalletShell implements AutoCloseable {
                         Optional.empty(),
                         Clock.systemUTC(),
                         new Terminal(
-                                stream(results),
-                                stream(besides),
+                                out,
+                                err,
                                 typed.isPresent(),
                                 new ByteArrayInputStream(
                                         typed.orElse("").getBytes(StandardCharsets.UTF_8))));

@@ -53,7 +53,8 @@ final class Create implements Callable<Integer> {
         machine.terminal().say("");
         machine.terminal().say("    " + mnemonic.words());
         machine.terminal().say("");
-        return ExitCode.OK.number();
+        // The recovery phrase is a result too, although it goes to standard error.
+        return (machine.terminal().errFailed() ? ExitCode.OUTPUT_LOST : ExitCode.OK).number();
     }
 
     private NetworkIdentity network() throws IOException, RpcException, InterruptedException {

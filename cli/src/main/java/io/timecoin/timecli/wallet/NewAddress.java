@@ -59,6 +59,11 @@ final class NewAddress implements Callable<Integer> {
             file.update(content -> content.withDerived(after))
                     .addresses(before, after)
                     .forEach(address -> machine.terminal().print(address.toString()));
+            if (machine.terminal().outFailed()) {
+                machine.terminal()
+                        .say(
+                                "time-cli: the addresses were added; time-cli wallet addresses lists them");
+            }
         }
         return ExitCode.OK.number();
     }

@@ -28,6 +28,10 @@ final class NewWallet {
                                     + network.name()
                                     + "; its first address:");
             machine.terminal().print(address);
+            if (machine.terminal().outFailed()) {
+                machine.terminal()
+                        .say(address + " (the wallet was created; do not create it again)");
+            }
             return file;
         } finally {
             Arrays.fill(passphrase, '\0');

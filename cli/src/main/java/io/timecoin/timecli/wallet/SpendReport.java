@@ -75,6 +75,10 @@ record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration took) {
         } else if (code != ExitCode.OK && (output.isText() || alive.isEmpty())) {
             explain(code, alive.size()).forEach(terminal::say);
         }
+        if (!alive.isEmpty() && terminal.outFailed()) {
+            terminal.say("time-cli: the payment was sent; do not pay again. Its transactions:");
+            outcomes.forEach((txid, outcome) -> terminal.say(txid + "  " + describe(outcome)));
+        }
         return code.number();
     }
 

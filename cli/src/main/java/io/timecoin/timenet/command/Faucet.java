@@ -63,6 +63,10 @@ final class Faucet implements Callable<Integer> {
             try (FinalityWatch watch = FinalityWatch.of(node, spend.txid())) {
                 treasury.send(spend);
                 machine.terminal().print(spend.txid().toHex());
+                if (machine.terminal().outFailed()) {
+                    machine.terminal()
+                            .say("the payment was sent as " + spend.txid() + "; do not pay again");
+                }
                 return tell(watch.await(PATIENCE));
             }
         }

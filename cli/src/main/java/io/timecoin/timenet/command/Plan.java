@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
             "1:failed, or the file is invalid",
             "2:there are changes",
             "3:there is no such network or image",
+            "6:the plan could not be written",
         })
 final class Plan implements Callable<Integer> {
     private final Machine machine;

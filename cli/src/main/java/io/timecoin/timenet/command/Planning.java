@@ -23,6 +23,10 @@ record Planning(Machine machine, Format format) {
             return refuse(refusal);
         }
         print(PlanReport.of(change));
+        // Scripts take CHANGES for a success and read the plan.
+        if (machine.terminal().outFailed()) {
+            return ExitCode.OUTPUT_LOST.number();
+        }
         return change.hasChanges() ? CHANGES : ExitCode.OK.number();
     }
 

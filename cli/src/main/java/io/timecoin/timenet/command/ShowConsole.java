@@ -60,6 +60,13 @@ final class ShowConsole implements Callable<Integer> {
     private void forward(ClusterPlace cluster) throws IOException, InterruptedException {
         try (ForwardedConsole console = cluster.console(name.or(network::name), port.orElse(0))) {
             machine.terminal().print(console.address().toString());
+            awaitInterrupt();
+        }
+    }
+
+    /** Returns at once if the address could not be written: nobody can use the console without it. */
+    private void awaitInterrupt() throws InterruptedException {
+        if (!machine.terminal().outFailed()) {
             new CountDownLatch(1).await();
         }
     }
@@ -68,6 +75,7 @@ final class ShowConsole implements Callable<Integer> {
         NetworkFolder shown = machine.networks().existing(name.or(network::name));
         if (port.isPresent()) {
             serve(shown, port.get());
+            return;
         }
         machine.terminal()
                 .print(
@@ -88,7 +96,7 @@ final class ShowConsole implements Callable<Integer> {
                 Console.start(new ConsoleView(machine, network), chosen, key, machine.clock())) {
             machine.terminal()
                     .print(Console.addressWithKey(console.address().getPort(), key).toString());
-            new CountDownLatch(1).await();
+            awaitInterrupt();
         } catch (IOException | IllegalArgumentException e) {
             throw CommandException.badInput(
                     "port %d cannot be had: %s; choose another one"

@@ -46,7 +46,7 @@ final class Status implements Callable<Integer> {
                 watch(shown);
             }
             ExitCode code = show(shown);
-            while (watch) {
+            while (watch && !machine.terminal().out().checkError()) {
                 Thread.sleep(LOOK_AGAIN);
                 if (machine.terminal().redraws()) {
                     machine.terminal().out().print(CLEAR_SCREEN);

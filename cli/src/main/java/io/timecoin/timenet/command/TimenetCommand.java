@@ -1,5 +1,6 @@
 package io.timecoin.timenet.command;
 
+import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.machine.Machine;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Command;
             "3:not running, or there is no such network, node or image",
             "4:timed out; the change continues in the background",
             "5:superseded by another change",
+            CheckedOutput.EXIT_CODE_HELP,
         })
 public final class TimenetCommand {
     /** Of the help of this command alone, so it is set when all others are there. */

@@ -23,16 +23,19 @@ import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.place.NetworkAccess;
 import io.timecoin.timenet.place.PlacedNetwork;
 import io.timecoin.timenet.place.RunningNodes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 
 /** A network of Pods, as its TimeNetwork shows it. */
 record ClusterNetwork(
         Machine machine, Cluster cluster, KubernetesClient client, String namespace, String name)
         implements PlacedNetwork {
+    /** How soon following a log ends after its output was closed or has failed. */
+    private static final Duration OUTPUT_CHECK_INTERVAL = Duration.ofMillis(200);
+
     private Resource<TimeNetwork> resource() {
         return client.resources(TimeNetwork.class).inNamespace(namespace).withName(name);
     }
@@ -173,7 +176,9 @@ record ClusterNetwork(
             return;
         }
         try (LogWatch _ = log.watchLog(machine.terminal().out())) {
-            new CountDownLatch(1).await();
+            while (!machine.terminal().out().checkError()) {
+                Thread.sleep(OUTPUT_CHECK_INTERVAL);
+            }
         }
     }
 

@@ -1,21 +1,21 @@
 package io.timecoin.timenet.local;
 
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /** Shows a log that is being written. */
-record LogFile(Path file, OutputStream out) {
+record LogFile(Path file, PrintStream out) {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
     private static final int CHUNK = 1 << 16;
 
-    /** Shows what is there, and if it is followed what is added until the thread is interrupted. */
+    /** Shows what is there, and if it is followed what is added until the thread is interrupted or a write fails. */
     void show(boolean follow) throws IOException, InterruptedException {
         long shown = showFrom(0);
-        while (follow) {
+        while (follow && !out.checkError()) {
             Thread.sleep(LOOK_AGAIN);
             boolean replaced = Files.size(file) < shown;
             shown = showFrom(replaced ? 0 : shown);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.timecoin.cli.FullDisk;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.machine.Directories;
 import io.timecoin.cli.machine.FreePorts;
@@ -89,6 +90,22 @@ class PlanTest {
         assertThat(plan.at("/waves/0/masternodes/0").asText()).isEqualTo("free-0");
         assertThat(plan.at("/waves/0/spare").asInt()).isEqualTo(1);
         assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void aPlanThatCannotBeWrittenDoesNotExitAsOneWithChanges() throws IOException {
+        Terminal full = new Terminal(FullDisk.output(), machine.terminal().out(), false);
+        Machine onFullDisk =
+                new Machine(
+                        machine.directories(),
+                        machine.java(),
+                        machine.checkout(),
+                        machine.clock(),
+                        full);
+
+        assertThat(Timenet.run(onFullDisk, "plan", file(YAML.replace("1.0.0", "1.0.1"))))
+                .isEqualTo(6);
+        assertThat(output()).contains("timenet: cannot write to standard output");
     }
 
     @Test

@@ -15,7 +15,8 @@ public final class BenchCommand {
 
     /** The launcher starts this for {@code timenet bench}, with that word among the arguments. */
     public static void main(String[] arguments) {
-        System.exit(timenetWithBenchmarks(Machine.ofProcess()).execute(arguments));
+        Machine machine = Machine.ofProcess();
+        System.exit(machine.terminal().execute(timenetWithBenchmarks(machine), arguments));
     }
 
     /** The whole {@code timenet} command line, as users see it. */

@@ -1,5 +1,6 @@
 package io.timecoin.tools.simulation;
 
+import io.timecoin.api.text.CheckedOutput;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Arrays;
@@ -37,9 +38,10 @@ public final class Simulate {
         this.out = out;
     }
 
-    /** Runs the command and ends the process: 0 without violations, 1 with some, 2 for a wrong command line. */
+    /** Runs the command and ends the process: 0 without violations, 1 with some, 2 for a wrong command line, 6 for lost output. */
     public static void main(String[] arguments) {
-        System.exit(run(arguments, System.out));
+        CheckedOutput out = CheckedOutput.standardOutput();
+        System.exit(out.exitCode("timenet sim", run(arguments, out), System.err));
     }
 
     /** Runs the command and returns its exit code. */

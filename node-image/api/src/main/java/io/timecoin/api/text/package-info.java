@@ -1,4 +1,4 @@
-/** Reads the YAML that people write: settings of nodes, lists of peers, networks. */
+/** Text that all programs share: the YAML that people write (settings, peers, networks), and standard output. */
 @NullMarked
 package io.timecoin.api.text;
 

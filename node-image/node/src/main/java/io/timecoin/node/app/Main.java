@@ -1,6 +1,7 @@
 package io.timecoin.node.app;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
+import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.node.store.StoreRefused;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,7 +39,8 @@ import picocli.CommandLine.IVersionProvider;
             "0:stopped on request",
             "1:runtime failure, such as a port in use",
             "2:invalid command line, configuration, genesis or key",
-            "3:the data on disk cannot be used or written"
+            "3:the data on disk cannot be used or written",
+            CheckedOutput.EXIT_CODE_HELP
         })
 public final class Main {
     private Main() {}
@@ -70,7 +72,16 @@ public final class Main {
     static int execute(String... arguments) {
         lookUpNamesAnew();
         AmazonCorrettoCryptoProvider.install();
-        return isPlainRun(arguments) ? run(arguments[2]) : commandLine().execute(arguments);
+        return isPlainRun(arguments) ? run(arguments[2]) : runCommand(arguments);
+    }
+
+    /** The log bypasses this check, through {@code System.out}: a node must keep running when it cannot log. */
+    private static int runCommand(String... arguments) {
+        CheckedOutput out = CheckedOutput.standardOutput();
+        PrintWriter results = new PrintWriter(out, true, out.charset());
+        int code = commandLine().setOut(results).execute(arguments);
+        results.flush();
+        return out.exitCode("time-node", code, System.err);
     }
 
     /**
