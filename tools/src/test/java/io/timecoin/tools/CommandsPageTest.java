@@ -6,6 +6,7 @@ import io.timecoin.cli.machine.Machine;
 import io.timecoin.node.app.Main;
 import io.timecoin.timecli.TimeCliCommand;
 import io.timecoin.tools.bench.BenchCommand;
+import io.timecoin.tools.release.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ class CommandsPageTest {
         StringBuilder commands = new StringBuilder();
         List.of(
                         BenchCommand.timenetWithBenchmarks(machine),
+                        Release.commandLine(machine),
                         TimeCliCommand.commandLine(machine),
                         Main.commandLine())
                 .forEach(program -> describe(program.setUsageHelpWidth(WIDTH), "##", commands));

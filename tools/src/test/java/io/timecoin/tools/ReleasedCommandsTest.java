@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.timecli.TimeCliCommand;
 import io.timecoin.tools.bench.BenchCommand;
+import io.timecoin.tools.release.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class ReleasedCommandsTest {
     void everyReleasedCommandIsThereWithItsArgumentsAndExitCodes() throws IOException {
         Machine machine = Machine.ofProcess();
         add("timenet", BenchCommand.timenetWithBenchmarks(machine));
+        add("timenet release", Release.commandLine(machine));
         add("time-cli", TimeCliCommand.commandLine(machine));
         if (Boolean.getBoolean("released.update")) {
             Files.write(RELEASED, today);

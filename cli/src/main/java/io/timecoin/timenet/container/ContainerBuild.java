@@ -102,6 +102,11 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                 .push(untrained(name, settings, Processor.here()), name);
     }
 
+    /** Pulls the base image of a release for one processor, so that a missing one fails before other work begins. */
+    public void pullBase(String base, Processor processor) throws IOException {
+        writer(new Base.Jre(base), processor).pullBase();
+    }
+
     /**
      * Writes the image of a release for one processor: the same for the same sources, and so without a trained cache.
      *

@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -101,6 +102,51 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
         ImageReference name = jibName(under.toString());
         boolean here = isOnThisMachine(name) && isBaseOnThisMachine();
         write(image, Containerizer.to(inRegistry(name)).setAllowInsecureRegistries(here));
+    }
+
+    /**
+     * Pulls the base image into the cache, as writing an image would.
+     *
+     * @throws CommandException if it cannot be pulled
+     */
+    void pullBase() throws IOException {
+        if (base instanceof Base.Jre(String name) && !jibName(name).isScratch()) {
+            pull(jibName(name));
+        }
+    }
+
+    private void pull(ImageReference name) throws IOException {
+        Optional<String> unreachable = Registries.unreachable(name);
+        // Only an image that is named by its digest is taken from the cache without its registry.
+        if (unreachable.isPresent() && name.getDigest().isEmpty()) {
+            throw CommandException.failed(notPulled(name, unreachable.get()));
+        }
+        Path folder = Files.createTempDirectory("timenet-base-");
+        try {
+            TarImage copy = TarImage.at(folder.resolve("base.tar")).named(jibName("base"));
+            Jib.from(inRegistry(name))
+                    .setPlatforms(Set.of(new Platform(processor.label(), "linux")))
+                    .containerize(
+                            cached(Containerizer.to(copy))
+                                    .setAllowInsecureRegistries(isBaseOnThisMachine())
+                                    .setOfflineMode(unreachable.isPresent()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CommandException.failed(notPulled(name, "interrupted"));
+        } catch (ExecutionException | RegistryException | CacheDirectoryCreationException e) {
+            Throwable cause =
+                    e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
+            throw new CommandException(
+                    ExitCode.FAILED,
+                    notPulled(name, unreachable.orElse(String.valueOf(cause.getMessage()))),
+                    e);
+        } finally {
+            StateFiles.deleteTree(folder);
+        }
+    }
+
+    private static String notPulled(ImageReference name, String reason) {
+        return "cannot pull the base image " + name + ": " + reason;
     }
 
     private boolean isBaseOnThisMachine() {

@@ -11,7 +11,10 @@ import com.google.cloud.tools.jib.image.json.ManifestTemplate;
 import com.google.cloud.tools.jib.image.json.V22ManifestListTemplate;
 import com.google.cloud.tools.jib.registry.RegistryClient;
 import com.google.cloud.tools.jib.registry.credentials.CredentialRetrievalException;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -32,20 +35,32 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         return new ImageReference(name.name(), name.tag() + "-" + processor);
     }
 
+    /**
+     * Logs in to the registry, and pushes nothing.
+     *
+     * @throws CommandException if the registry cannot be reached or refuses the login
+     */
+    public void requireRegistry() {
+        var index = ContainerWriter.jibName(name.toString());
+        String refusal = "cannot push " + name + ": ";
+        Optional<String> unreachable = Registries.unreachable(index);
+        if (unreachable.isPresent()) {
+            throw CommandException.failed(refusal + unreachable.get());
+        }
+        var http = new FailoverHttpClient(ContainerWriter.isOnThisMachine(index), false, _ -> {});
+        try (Closeable _ = http::shutDown) {
+            logIn(index, http);
+        } catch (IOException | RegistryException | CredentialRetrievalException e) {
+            throw new CommandException(ExitCode.FAILED, refusal + e.getMessage(), e);
+        }
+    }
+
     /** Pushes the index, once the images are in the same registry. */
     public void push() throws IOException {
         var index = ContainerWriter.jibName(name.toString());
         var http = new FailoverHttpClient(ContainerWriter.isOnThisMachine(index), false, _ -> {});
         try {
-            RegistryClient.Factory factory =
-                    RegistryClient.factory(
-                            EventHandlers.NONE, index.getRegistry(), index.getRepository(), http);
-            Optional<Credential> credential = credential(index);
-            credential.ifPresent(factory::setCredential);
-            RegistryClient registry = factory.newRegistryClient();
-            if (!registry.doPushBearerAuth() && credential.isPresent()) {
-                registry.configureBasicAuth();
-            }
+            RegistryClient registry = logIn(index, http);
             V22ManifestListTemplate list = new V22ManifestListTemplate();
             for (String processor : processors) {
                 list.addManifest(
@@ -59,6 +74,21 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         } finally {
             http.shutDown();
         }
+    }
+
+    private static RegistryClient logIn(
+            com.google.cloud.tools.jib.api.ImageReference index, FailoverHttpClient http)
+            throws IOException, RegistryException, CredentialRetrievalException {
+        RegistryClient.Factory factory =
+                RegistryClient.factory(
+                        EventHandlers.NONE, index.getRegistry(), index.getRepository(), http);
+        Optional<Credential> credential = credential(index);
+        credential.ifPresent(factory::setCredential);
+        RegistryClient registry = factory.newRegistryClient();
+        if (!registry.doPushBearerAuth() && credential.isPresent()) {
+            registry.configureBasicAuth();
+        }
+        return registry;
     }
 
     private static V22ManifestListTemplate.ManifestDescriptorTemplate entry(

@@ -1,5 +1,6 @@
 package io.timecoin.tools.release;
 
+import io.timecoin.cli.CommandException;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.container.ContainerBuild;
@@ -24,32 +25,61 @@ import java.util.Optional;
  * @param registry that they are pushed to; without one they are archives
  */
 record Images(Machine machine, String version, String base, Optional<String> registry) {
-    void write(Path folder, List<Processor> processors, Instant time) throws IOException {
-        Path root = machine.requireCheckout();
-        ContainerBuild build =
-                new ContainerBuild(
-                        root,
-                        ImageStore.of(machine).root().resolve(".containers"),
-                        Clock.fixed(time, ZoneOffset.UTC),
-                        machine.terminal()::say);
-        for (String program :
-                List.of(
-                        Distribution.REPOSITORY,
-                        ContainerBuild.OPERATOR,
-                        TestnetLayout.REPOSITORY)) {
-            String name = registry.map(at -> at + "/" + program).orElse(program);
-            ImageIndex index =
-                    new ImageIndex(
-                            new ImageReference(name, version),
-                            processors.stream().map(Processor::label).toList());
+    private static final List<String> PROGRAMS =
+            List.of(Distribution.REPOSITORY, ContainerBuild.OPERATOR, TestnetLayout.REPOSITORY);
+
+    /** Logs in to the registry and pulls the base image. Either may fail, and should before minutes of packaging. */
+    void prepare(List<Processor> processors) throws IOException {
+        ContainerBuild build = build(machine.clock());
+        try {
+            if (registry.isPresent()) {
+                index(Distribution.REPOSITORY, processors).requireRegistry();
+            }
             for (Processor processor : processors) {
-                machine.terminal().say("image %s for linux/%s".formatted(name, processor.label()));
+                machine.terminal()
+                        .say("pulling %s for linux/%s".formatted(base, processor.label()));
+                build.pullBase(base, processor);
+            }
+        } catch (CommandException e) {
+            throw new CommandException(
+                    e.exitCode(),
+                    e.getMessage()
+                            + "\nNothing was written or pushed. Check --base, --registry and your Docker login,"
+                            + " or add --skip-images to build the release without images",
+                    e);
+        }
+    }
+
+    void write(Path folder, List<Processor> processors, Instant time) throws IOException {
+        ContainerBuild build = build(Clock.fixed(time, ZoneOffset.UTC));
+        for (String program : PROGRAMS) {
+            ImageIndex index = index(program, processors);
+            for (Processor processor : processors) {
+                machine.terminal()
+                        .say(
+                                "image %s for linux/%s"
+                                        .formatted(index.name().name(), processor.label()));
                 build.release(index, processor, base, archive(folder, program, processor));
             }
             if (registry.isPresent()) {
                 index.push();
             }
         }
+    }
+
+    private ContainerBuild build(Clock clock) {
+        return new ContainerBuild(
+                machine.requireCheckout(),
+                ImageStore.of(machine).root().resolve(".containers"),
+                clock,
+                machine.terminal()::say);
+    }
+
+    private ImageIndex index(String program, List<Processor> processors) {
+        String name = registry.map(at -> at + "/" + program).orElse(program);
+        return new ImageIndex(
+                new ImageReference(name, version),
+                processors.stream().map(Processor::label).toList());
     }
 
     private Optional<Path> archive(Path folder, String program, Processor processor)

@@ -1,6 +1,8 @@
 package io.timecoin.tools.release;
 
+import io.timecoin.cli.Version;
 import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.machine.StateFiles;
 import io.timecoin.node.app.Main;
 import io.timecoin.timecli.TimeCliCommand;
 import io.timecoin.timenet.image.Distribution;
@@ -34,6 +36,18 @@ record Packages(
 
     /** Where the product lies, laid out as the checkout is: so one launcher and one code find all of it. */
     private static final String HOME = "lib/time-coin/";
+
+    /** Writes the packages for each processor, with its Java. */
+    static void writeAll(Machine machine, Path folder, Map<Processor, Path> runtimes, Instant time)
+            throws IOException {
+        Path work = folder.resolve("work");
+        Packages packages = of(machine, Version.NUMBER, time, work);
+        for (Map.Entry<Processor, Path> runtime : runtimes.entrySet()) {
+            machine.terminal().say("packing for linux/" + runtime.getKey().label());
+            packages.write(folder, runtime.getKey(), runtime.getValue());
+        }
+        StateFiles.deleteTree(work);
+    }
 
     /** @param work a scratch folder, which must stay until all packages are written */
     static Packages of(Machine machine, String version, Instant time, Path work)

@@ -10,9 +10,12 @@ public final class Release {
 
     public static void main(String[] arguments) {
         Machine machine = Machine.ofProcess();
-        CommandLine program =
-                new CommandLine(new ReleaseCommand(machine))
-                        .setExecutionExceptionHandler(new FailureHandler(machine.terminal()));
-        System.exit(program.execute(arguments));
+        System.exit(machine.terminal().execute(commandLine(machine), arguments));
+    }
+
+    /** The command, working with this machine. */
+    public static CommandLine commandLine(Machine machine) {
+        return new CommandLine(new ReleaseCommand(machine))
+                .setExecutionExceptionHandler(new FailureHandler(machine.terminal()));
     }
 }

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,6 +36,7 @@ import picocli.CommandLine.Option;
         })
 final class ReleaseCommand implements Callable<Integer> {
     private final Machine machine;
+    private final Packager packager;
 
     @Option(
             names = "--platform",
@@ -69,6 +69,12 @@ final class ReleaseCommand implements Callable<Integer> {
     private String base = "";
 
     @Option(
+            names = "--skip-images",
+            description =
+                    "Build everything except the container images, without contacting a registry. The manifests still name --registry.")
+    private boolean skipImages;
+
+    @Option(
             names = {"-o", "--output"},
             paramLabel = "FOLDER",
             description = "The output directory, whose contents are replaced. Default: dist.")
@@ -82,7 +88,14 @@ final class ReleaseCommand implements Callable<Integer> {
     private Optional<String> tag = Optional.empty();
 
     ReleaseCommand(Machine machine) {
+        this(
+                machine,
+                (folder, runtimes, time) -> Packages.writeAll(machine, folder, runtimes, time));
+    }
+
+    ReleaseCommand(Machine machine, Packager packager) {
         this.machine = machine;
+        this.packager = packager;
     }
 
     @Override
@@ -94,10 +107,14 @@ final class ReleaseCommand implements Callable<Integer> {
                         : platforms.stream().map(Processor::parse).distinct().toList();
         Path target = output.toAbsolutePath().normalize();
         requireReplaceable(target);
+        Map<Processor, Path> givenJavas = givenJavas(processors);
+        if (!skipImages) {
+            images().prepare(processors);
+        }
         Files.createDirectories(target.getParent());
         Path folder = Files.createTempDirectory(target.getParent(), ".release-");
         try {
-            write(folder, processors);
+            write(folder, processors, givenJavas);
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
             StateFiles.deleteTree(target);
             Files.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
@@ -109,25 +126,27 @@ final class ReleaseCommand implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    private void write(Path folder, List<Processor> processors) throws IOException {
+    private void write(Path folder, List<Processor> processors, Map<Processor, Path> givenJavas)
+            throws IOException {
         Path root = machine.requireCheckout();
         Instant time = Distribution.releaseTime(root);
-        Path work = folder.resolve("work");
         Map<Processor, Path> runtimes = new EnumMap<>(Processor.class);
         for (Processor processor : processors) {
-            runtimes.put(processor, java(processor));
+            runtimes.put(
+                    processor,
+                    givenJavas.containsKey(processor) ? givenJavas.get(processor) : linkedJava());
         }
-        Packages packages = Packages.of(machine, Version.NUMBER, time, work);
-        for (Processor processor : processors) {
-            Path java = Objects.requireNonNull(runtimes.get(processor));
-            machine.terminal().say("packing for linux/" + processor.label());
-            packages.write(folder, processor, java);
-        }
-        StateFiles.deleteTree(work);
+        packager.write(folder, runtimes, time);
         BuiltFiles.copy(root, folder, machine.terminal()::say);
         new OperatorFiles(root, Version.NUMBER, registry).write(folder, time);
-        new Images(machine, Version.NUMBER, base, registry).write(folder, processors, time);
+        if (!skipImages) {
+            images().write(folder, processors, time);
+        }
         Checksums.write(folder);
+    }
+
+    private Images images() {
+        return new Images(machine, Version.NUMBER, base, registry);
     }
 
     /** Images are named after the version, so another tag would push over those of an earlier release. */
@@ -147,17 +166,24 @@ final class ReleaseCommand implements Callable<Integer> {
         }
     }
 
-    private Path java(Processor processor) throws IOException {
-        for (Path java : javas) {
-            if (processor.runs(java)) {
-                return java;
+    /** Only this machine's platform may be without one. */
+    private Map<Processor, Path> givenJavas(List<Processor> processors) {
+        Map<Processor, Path> given = new EnumMap<>(Processor.class);
+        for (Processor processor : processors) {
+            javas.stream()
+                    .filter(processor::runs)
+                    .findFirst()
+                    .ifPresent(java -> given.put(processor, java));
+            if (!given.containsKey(processor) && !processor.isThisMachine()) {
+                throw CommandException.badInput(
+                        "packages for linux/%s bring a Java for it: name the folder of one with --java"
+                                .formatted(processor.label()));
             }
         }
-        if (!processor.isThisMachine()) {
-            throw CommandException.badInput(
-                    "packages for linux/%s bring a Java for it: name the folder of one with --java"
-                            .formatted(processor.label()));
-        }
+        return given;
+    }
+
+    private Path linkedJava() throws IOException {
         return JavaRuntime.linkedIn(
                         ImageStore.of(machine).root().resolve(".containers"),
                         machine.terminal()::say)
