@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,8 +36,9 @@ class OperatorFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void fileKustomizationAndChartInstallTheSame() throws IOException {
-        Assumptions.assumeTrue(isThere("kubectl") && isThere("go"), "needs kubectl and Go");
+        require("kubectl");
         Map<String, JsonNode> file = objects(Files.readString(folder.resolve("install.yaml")));
 
         Map<String, JsonNode> kustomized =
@@ -54,9 +56,8 @@ class OperatorFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void aChartForSomeNamespacesGivesRightsInThoseAlone() throws IOException {
-        Assumptions.assumeTrue(isThere("go"), "needs Go");
-
         Map<String, JsonNode> chart =
                 objects(
                         chart(
@@ -80,8 +81,8 @@ class OperatorFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void theChartTakesTheUsualValuesOfAPod() throws IOException {
-        Assumptions.assumeTrue(isThere("go"), "needs Go");
         String values =
                 """
                 replicaCount: 1
@@ -103,9 +104,8 @@ class OperatorFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void asASubchartItTakesTheParentsPullSecrets() throws IOException {
-        Assumptions.assumeTrue(isThere("go"), "needs Go");
-
         JsonNode deployment = deployment("{enabled: true, global: {imagePullSecrets: [shared]}}");
 
         assertThat(deployment.at("/spec/template/spec/imagePullSecrets/0/name").asText())
@@ -140,32 +140,23 @@ class OperatorFilesTest {
 
     /** The chart with its own values and some over them. */
     private String chart(String namespace, String values) throws IOException {
-        Path chart = Files.createDirectories(folder.resolve("chart-" + namespace));
-        run(
-                List.of(
-                        "tar",
-                        "-xzf",
-                        folder.resolve("time-operator-1.0.0.tgz").toString(),
-                        "-C",
-                        chart.toString(),
-                        "--strip-components=1"));
-        try (Stream<Path> files = Files.list(chart.resolve("files"))) {
-            for (Path file : files.filter(one -> one.toString().endsWith(".yaml")).toList()) {
-                assertThat(Files.isSymbolicLink(file)).as("%s is a link", file).isFalse();
-                Files.writeString(file, YAML.readTree(file.toFile()).toString());
-            }
-        }
-        JsonNode own = YAML.readTree(chart.resolve("values.yaml").toFile());
-        String all = YAML.readerForUpdating(own).readValue(values).toString();
+        require("helm");
+        Path archive = folder.resolve("time-operator-1.0.0.tgz");
+        assertThat(run(List.of("tar", "-tvzf", archive.toString())).lines())
+                .as("entries of the chart, of which none may be a link")
+                .noneMatch(entry -> entry.startsWith("l"));
+        Path overrides = Files.writeString(folder.resolve("values.yaml"), values);
         return run(
                 List.of(
-                        "go",
-                        "run",
-                        "../e2e/chart/render.go",
-                        chart.toString(),
-                        "1.0.0",
+                        "helm",
+                        "template",
+                        "time-operator",
+                        archive.toString(),
+                        "--skip-tests",
+                        "--namespace",
                         namespace,
-                        all));
+                        "--values",
+                        overrides.toString()));
     }
 
     /** Objects by kind, namespace and name, without what only Helm or its default values add. */
@@ -204,15 +195,21 @@ class OperatorFilesTest {
                 .forEach(object -> container(object).ifPresent(found -> found.put("image", image)));
     }
 
-    private static boolean isThere(String program) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+    private static void require(String program) {
+        Assumptions.assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
+                "needs " + program + " in PATH");
     }
 
-    private static String run(List<String> command) throws IOException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    /** The standard output alone, because warnings are no YAML. */
+    private String run(List<String> command) throws IOException {
+        Path errors = folder.resolve("errors");
+        Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.onExit().join().exitValue()).as("%s said: %s", command, said).isZero();
+        assertThat(process.onExit().join().exitValue())
+                .as("%s said: %s", command, Files.readString(errors))
+                .isZero();
         return said;
     }
 }
