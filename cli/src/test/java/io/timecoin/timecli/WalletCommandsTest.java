@@ -12,7 +12,10 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PrivateKeyText;
+import io.timecoin.wallet.CheapWallets;
+import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.PendingSpend;
+import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +38,11 @@ class WalletCommandsTest extends WithStubNode {
         super(folder);
     }
 
+    private void createWallet() throws IOException {
+        Wallet wallet = Wallet.create(GENESIS.type(), GENESIS.hash(), Mnemonic.generate());
+        CheapWallets.create(folder.resolve("wallet"), wallet, "correct horse");
+    }
+
     @Test
     void walletIsMadeWithoutANodeAndShowsItsAddresses() {
         node.close();
@@ -52,7 +60,7 @@ class WalletCommandsTest extends WithStubNode {
     @Test
     void keyOfTheOriginalNodeIsTakenIn() throws IOException {
         Files.write(folder.resolve("time-wallet.dat"), Bytes.fromHex(LEGACY).toArray());
-        wallet("create", "--genesis", file("genesis.json"));
+        createWallet();
 
         assertThat(wallet("import", file("time-wallet.dat"))).isZero();
 
@@ -66,7 +74,7 @@ class WalletCommandsTest extends WithStubNode {
                 folder.resolve("key.pem"),
                 "\uFEFF" + PrivateKeyText.format(seed).replace("\n", "\r\n"),
                 StandardCharsets.UTF_16LE);
-        wallet("create", "--genesis", file("genesis.json"));
+        createWallet();
 
         assertThat(wallet("import", file("key.pem"))).isZero();
 
@@ -75,7 +83,7 @@ class WalletCommandsTest extends WithStubNode {
 
     @Test
     void wrongPassphraseIsBadInputAndChangesNothing() throws IOException {
-        wallet("create", "--genesis", file("genesis.json"));
+        createWallet();
         byte[] before = Files.readAllBytes(folder.resolve("wallet"));
 
         int code =
@@ -95,7 +103,7 @@ class WalletCommandsTest extends WithStubNode {
 
     @Test
     void afterAChangeOfThePassphraseTheOldOneIsWrong() throws IOException {
-        wallet("create", "--genesis", file("genesis.json"));
+        createWallet();
         Files.writeString(folder.resolve("new"), "battery staple\n");
 
         assertThat(wallet("change-passphrase", "--new-passphrase-file", file("new"))).isZero();
@@ -106,8 +114,8 @@ class WalletCommandsTest extends WithStubNode {
     }
 
     @Test
-    void walletOfAnotherNetworkIsRefusedBeforeAnythingIsSigned() {
-        wallet("create", "--genesis", file("genesis.json"));
+    void walletOfAnotherNetworkIsRefusedBeforeAnythingIsSigned() throws IOException {
+        createWallet();
         Genesis other =
                 new Genesis("other", NetworkType.TESTNET, 2, 1, GENESIS.members(), List.of());
         node.answer(
@@ -121,8 +129,8 @@ class WalletCommandsTest extends WithStubNode {
     }
 
     @Test
-    void whatIsNotThereCannotBeSent() {
-        wallet("create", "--genesis", file("genesis.json"));
+    void whatIsNotThereCannotBeSent() throws IOException {
+        createWallet();
         node.answer("listunspent", "[]");
 
         assertThat(send(LEGACY_ADDRESS, "1")).isEqualTo(2);
@@ -133,7 +141,7 @@ class WalletCommandsTest extends WithStubNode {
 
     @Test
     void whatIsFinalIsNotPending() throws Exception {
-        wallet("create", "--genesis", file("genesis.json"));
+        createWallet();
         try (WalletFile wallet =
                 WalletFile.open(folder.resolve("wallet"), "correct horse".toCharArray())) {
             wallet.update(content -> content.withPending(spend(1)).withPending(spend(2)));
@@ -153,7 +161,7 @@ class WalletCommandsTest extends WithStubNode {
 
     @Test
     void pendingSpendsAreShownWithoutANodeToo() throws Exception {
-        wallet("create", "--genesis", file("genesis.json"));
+        createWallet();
         try (WalletFile wallet =
                 WalletFile.open(folder.resolve("wallet"), "correct horse".toCharArray())) {
             wallet.update(content -> content.withPending(spend(1)));

@@ -5,6 +5,9 @@ import io.timecoin.cli.Terminal;
 import io.timecoin.cli.machine.Directories;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.wallet.CheapWallets;
+import io.timecoin.wallet.Mnemonic;
+import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
 import java.io.ByteArrayInputStream;
@@ -21,6 +24,8 @@ import java.util.Optional;
 
 /** Runs commands with a new wallet and a stub node, and keeps what the last one has written. */
 final class WalletShell implements AutoCloseable {
+    private static final String PASSPHRASE = "correct horse";
+
     private final StubNode node = new StubNode();
     private final Path folder;
     private final String address;
@@ -36,10 +41,11 @@ final class WalletShell implements AutoCloseable {
     WalletShell(Path folder, Genesis genesis) throws IOException {
         this.folder = folder;
         Files.writeString(folder.resolve("cookie"), StubNode.SECRET);
-        Files.writeString(folder.resolve("passphrase"), "correct horse");
+        Files.writeString(folder.resolve("passphrase"), PASSPHRASE);
         node.answer("getgenesis", "{\"settings\":%s}".formatted(genesis.toJson()));
-        run("wallet", "create");
-        this.address = results.toString(StandardCharsets.UTF_8).strip();
+        Wallet wallet = Wallet.create(genesis.type(), genesis.hash(), Mnemonic.generate());
+        CheapWallets.create(wallet(), wallet, PASSPHRASE);
+        this.address = wallet.addresses(0, 1).getFirst().toString();
     }
 
     StubNode node() {
@@ -56,7 +62,7 @@ final class WalletShell implements AutoCloseable {
     }
 
     WalletFile open() throws WalletException, IOException {
-        return WalletFile.open(wallet(), "correct horse".toCharArray());
+        return WalletFile.open(wallet(), PASSPHRASE.toCharArray());
     }
 
     void fillDiskOfOut() {

@@ -40,8 +40,8 @@ class ManualCommandsTest {
                         .toList();
 
         assertThat(commands).hasSizeGreaterThan(20);
-        commands.forEach(
-                command -> assertTaken(BenchCommand.timenetWithBenchmarks(machine), command));
+        CommandLine program = BenchCommand.timenetWithBenchmarks(machine);
+        commands.forEach(command -> assertTaken(program, command));
     }
 
     @Test
@@ -49,7 +49,8 @@ class ManualCommandsTest {
         List<Written> commands = ManualCommands.of(PROJECT, "time-cli");
 
         assertThat(commands).hasSizeGreaterThan(15);
-        commands.forEach(command -> assertTaken(TimeCliCommand.commandLine(machine), command));
+        CommandLine program = TimeCliCommand.commandLine(machine);
+        commands.forEach(command -> assertTaken(program, command));
     }
 
     private static void assertTaken(CommandLine program, Written command) {
