@@ -61,6 +61,11 @@ final class TestNode {
 
     /** Writes the files of a network whose blocks are a second apart, and starts nothing. */
     static List<TestNode> network(Path directory, int size) throws Exception {
+        return network(directory, size, Duration.ofSeconds(1));
+    }
+
+    /** The same with any block interval. */
+    static List<TestNode> network(Path directory, int size, Duration interval) throws Exception {
         List<TestNode> nodes = new ArrayList<>();
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < size; i++) {
@@ -76,7 +81,7 @@ final class TestNode {
                 new Genesis(
                         "test",
                         NetworkType.TESTNET,
-                        1,
+                        (int) interval.toSeconds(),
                         Instant.now().getEpochSecond(),
                         members,
                         List.of());
