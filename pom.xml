@@ -41,9 +41,15 @@
     <!-- A plain build runs the quick tests; the profile "all" adds the rest. CONTRIBUTING.md describes the tags. -->
     <tests.excluded>slow,nightly</tests.excluded>
     <skipITs>true</skipITs>
+    <!-- Seeds for each simulation. If empty, each test chooses its own number. -->
+    <tests.seeds>1</tests.seeds>
     <!-- Several times what the slowest test takes on a busy machine. A test past it fails with a thread dump. -->
     <tests.timeout>5m</tests.timeout>
     <integration-tests.timeout>15m</integration-tests.timeout>
+    <!-- Seconds for all unit tests of a module. It ends what JUnit cannot: jqwik properties, constructors and fuzzers. -->
+    <tests.jvm.timeout>1800</tests.jvm.timeout>
+    <!-- Most tests end before the optimizing compiler pays off. Modules that run simulations override this. -->
+    <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- A release publishes what other programs build on, and lists what the programs are made of that people run. -->
     <library.skip>false</library.skip>
     <program.skip>true</program.skip>
@@ -497,10 +503,15 @@
           <includes>
             <include>**/*Test.java</include>
           </includes>
-          <argLine>@{argLine} ${huge.pages} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
+          <argLine>@{argLine} ${huge.pages} ${tests.jit} -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</argLine>
           <trimStackTrace>false</trimStackTrace>
           <excludedGroups>${tests.excluded}</excludedGroups>
+          <forkedProcessTimeoutInSeconds>${tests.jvm.timeout}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
+            <seeds>${tests.seeds}</seeds>
+            <simulation.seeds>${tests.seeds}</simulation.seeds>
+            <simulation.finality>${tests.seeds}</simulation.finality>
+            <simulation.stops>${tests.seeds}</simulation.stops>
             <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
             <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
             <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -516,7 +527,39 @@
       <properties>
         <tests.excluded>nightly</tests.excluded>
         <skipITs>false</skipITs>
+        <tests.seeds/>
       </properties>
+    </profile>
+    <profile>
+      <!-- For .ci/nightly, which starts each of its parts in a JVM of its own with JUnit's console launcher. -->
+      <id>nightly</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-console</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/test-class-path</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- One native library per platform: the classifiers of those libraries that have one. -->
     <profile>

@@ -17,6 +17,7 @@
 
   <properties>
     <library.skip>true</library.skip>
+    <tests.jit>-XX:TieredStopAtLevel=4</tests.jit>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <jdeb.version>1.15</jdeb.version>
   </properties>

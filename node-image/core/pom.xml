@@ -15,6 +15,10 @@
   <name>TIME Coin: node core</name>
   <description>The pure masternode: protocol v1, chain, consensus, peers and sync as state machines.</description>
 
+  <properties>
+    <tests.jit>-XX:TieredStopAtLevel=4</tests.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.timecoin</groupId>

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds ports that nobody uses. */
 public final class FreePorts {
-    /** Tests of this module run one at a time, so only the latest needs its ports. */
+    /** Tests in one JVM run one at a time, so only the latest needs its ports. */
     private static final AtomicReference<@Nullable PortClaim> LATEST = new AtomicReference<>();
 
     private FreePorts() {}

@@ -9,14 +9,11 @@ import java.util.Optional;
 
 /** Nodes that come back to a chain which has gone far without them. */
 final class LongAbsences {
-    /** Blocks missed; a tenth in the short tests, all by the system property simulation.absence. */
-    private static final int BLOCKS_MISSED = Integer.getInteger("simulation.absence", 1_000);
-
     private LongAbsences() {}
 
-    static void returnAfterTenThousandBlocks(Simulation simulation) {
+    static void returnAfter(Simulation simulation, int blocksMissed) {
         VirtualNetwork network = simulation.network(4);
-        network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(BLOCKS_MISSED));
+        network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(blocksMissed));
         List<VirtualNode> present = network.nodes().subList(0, 3);
         CertifiedChain.write(network, present, network.due());
         present.forEach(network::start);
@@ -28,7 +25,7 @@ final class LongAbsences {
                 network,
                 Duration.ofSeconds(5),
                 () -> network.reached(network.due()),
-                "a node that missed " + BLOCKS_MISSED + " blocks is back");
+                "a node that missed " + blocksMissed + " blocks is back");
     }
 
     /**

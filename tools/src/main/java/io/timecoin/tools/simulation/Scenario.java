@@ -17,6 +17,7 @@ enum Scenario {
     ROLLING_UPGRADE,
     WIDEST_WAVES,
     KILL_AT_EVERY_PERSIST_POINT,
+    RETURN_AFTER_A_THOUSAND_BLOCKS,
     RETURN_AFTER_TEN_THOUSAND_BLOCKS,
     TRUSTED_HEIGHT,
     BACKFILL,
@@ -93,8 +94,8 @@ enum Scenario {
             case ROLLING_UPGRADE -> Outages.rollingUpgrade(simulation);
             case WIDEST_WAVES -> Maintenance.widestWaves(simulation);
             case KILL_AT_EVERY_PERSIST_POINT -> Outages.killAtEveryPersistPoint(simulation);
-            case RETURN_AFTER_TEN_THOUSAND_BLOCKS ->
-                    LongAbsences.returnAfterTenThousandBlocks(simulation);
+            case RETURN_AFTER_A_THOUSAND_BLOCKS -> LongAbsences.returnAfter(simulation, 1_000);
+            case RETURN_AFTER_TEN_THOUSAND_BLOCKS -> LongAbsences.returnAfter(simulation, 10_000);
             case RESET_BLOCKS -> LongAbsences.resetBlocks(simulation);
             case LOST_DISK -> LongAbsences.lostDisk(simulation);
             case TRUSTED_HEIGHT -> Beginnings.trustedHeight(simulation);
@@ -161,7 +162,10 @@ enum Scenario {
 
     /** Whether it is so large that once is enough for a command that runs all of them again and again. */
     boolean isLarge() {
-        return this == HUNDRED_MASTERNODES || this == ROLLOUT_OF_HUNDRED || this == FULL_BLOCK;
+        return this == HUNDRED_MASTERNODES
+                || this == ROLLOUT_OF_HUNDRED
+                || this == FULL_BLOCK
+                || this == RETURN_AFTER_TEN_THOUSAND_BLOCKS;
     }
 
     /** How the command line calls it. */

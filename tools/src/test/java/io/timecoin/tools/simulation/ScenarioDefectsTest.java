@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The scenarios about seats and recovery fail when the defect that they are about is planted. */
+@Tag("slow")
 class ScenarioDefectsTest {
     static final List<Defect> ALL =
             Stream.concat(SeatDefects.ALL.stream(), RecoveryDefects.ALL.stream()).toList();

@@ -3,36 +3,68 @@ package io.timecoin.tools.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What befalls networks, with a seed or a few each; many more by {@code ./timenet sim}, or by the system property
- * simulation.seeds.
+ * Runs every scenario with one seed. Further seeds, such as those that once failed, are tagged slow. The system property
+ * simulation.seeds raises the number of seeds.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class ScenarioTest {
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 1);
 
-    /** Two scenarios take minutes, and are left to {@code timenet sim}; BLOCK_ON_SLOW_LINKS and ROLLOUT are smaller ones. */
+    static Stream<Scenario> small() {
+        return Stream.of(Scenario.values()).filter(scenario -> !scenario.isLarge());
+    }
+
+    /** The large scenarios that have no test of their own. */
+    static Stream<Scenario> large() {
+        return Stream.of(Scenario.values())
+                .filter(Scenario::isLarge)
+                .filter(scenario -> scenario != Scenario.HUNDRED_MASTERNODES)
+                .filter(scenario -> scenario != Scenario.ROLLOUT_OF_HUNDRED);
+    }
+
     @ParameterizedTest(name = "{0}")
-    @EnumSource(
-            value = Scenario.class,
-            names = {"FULL_BLOCK", "ROLLOUT_OF_HUNDRED"},
-            mode = EnumSource.Mode.EXCLUDE)
+    @MethodSource("small")
     void holds(Scenario scenario) {
-        for (long seed = 1; seed <= (scenario.isLarge() ? 1 : SEEDS); seed++) {
+        for (long seed = 1; seed <= SEEDS; seed++) {
             run(scenario, seed);
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void holdsWithAHundredMasternodes() {
+        run(Scenario.HUNDRED_MASTERNODES, 1);
+    }
+
+    @Test
+    @Tag("nightly")
+    void holdsWhileAHundredMasternodesAreUpgraded() {
+        run(Scenario.ROLLOUT_OF_HUNDRED, 1);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("large")
+    @Tag("nightly")
+    void holdsAtFullSize(Scenario scenario) {
+        run(scenario, 1);
     }
 
     @ParameterizedTest(name = "{0}")
     @EnumSource(
             value = Scenario.class,
             names = {"RANDOM_FAULTS", "RANDOM_FAULTS_AND_LIES", "ASYNCHRONOUS", "LOST_DISK"})
+    @Tag("slow")
     void holdsWithManySeeds(Scenario scenario) {
         for (long seed = 1_000; seed < 1_000 + 8L * SEEDS; seed++) {
             run(scenario, seed);
@@ -59,6 +91,7 @@ class ScenarioTest {
     /** Who alone had the certificate was away for several sets, or had forgotten the transaction. */
     @ParameterizedTest
     @ValueSource(longs = {38, 50, 910_041, 920_001, 940_158})
+    @Tag("slow")
     void whatASetLongOverHasCertifiedGetsIntoABlock(long seed) {
         run(Scenario.MASTERNODES_COME_AND_GO, seed);
     }
@@ -66,24 +99,28 @@ class ScenarioTest {
     /** Masternodes that had restarted waited for their own reports, and for one that had left before it signed anything. */
     @ParameterizedTest
     @ValueSource(longs = 940_120)
+    @Tag("slow")
     void aNewSetApprovesAlthoughMasternodesRestartDuringTheHandover(long seed) {
         run(Scenario.MASTERNODES_COME_AND_GO, seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1_200_019, 1_200_180, 1_200_231})
+    @Tag("slow")
     void anEarlierReleaseThatFetchesBlocksOrIsCutOffDoesNotCountAsStaying(long seed) {
         run(Scenario.STOPS_AND_FAULTS, seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = 1_300_644)
+    @Tag("slow")
     void whoHasNotHeardHowFarTheChainGoesDoesNotSayThatItStays(long seed) {
         run(Scenario.STOPS_AND_FAULTS, seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {98, 103})
+    @Tag("slow")
     void anIsolatedVoterIsBackAfterTheLongestDialBackoff(long seed) {
         run(Scenario.ISOLATED_BESIDE_A_LIAR, seed);
     }
@@ -91,18 +128,21 @@ class ScenarioTest {
     /** Two restarted leaders had the newest block, and were not in their round yet. */
     @ParameterizedTest
     @ValueSource(longs = 115)
+    @Tag("slow")
     void aLaterRoundDoesNotWaitForALeaderThatHasJustConnected(long seed) {
         run(Scenario.WIDEST_WAVES, seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = 16)
+    @Tag("slow")
     void aStandbyThatMissedTheBlockThatSeatsItFetchesThatBlock(long seed) {
         run(Scenario.NEWCOMER_HANDS_LOCKS_ON, seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {24, 30, 37})
+    @Tag("slow")
     void aVoterIsUnseatedThoughItsLastVoteCameAfterTheBlock(long seed) {
         run(Scenario.SEVEN_SHRINK_TO_FOUR, seed);
     }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.consensus.TimedSimulation.Conditions;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulation is only worth what it finds: wrong rules are planted one at a time (node-image/FAULTS.md). */
+@Tag("slow")
 class PlantedDefectsTest {
     private static final int SEEDS = 4_000;
     private static final int TURNS = 2_500;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,7 +51,7 @@ class FinalitySimulationTest {
     /** The masternodes are replaced one by one, those that leave stop for good, and those that stay lose their stores. */
     @Test
     void paymentsBecomeFinalAgainWhateverStoresWereLost() {
-        for (long seed = 0; seed < SEEDS / 6; seed++) {
+        for (long seed = 0; seed < Math.max(1, SEEDS / 6); seed++) {
             FinalityWorld world = run(seed, FinalityDefect.NONE, Course.REPLACED);
 
             assertThat(world.sets()).isGreaterThan(10);
@@ -59,6 +60,7 @@ class FinalitySimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("slow")
     void aPlantedMistakeIsFound(FinalityDefect defect) {
         OptionalLong found =
                 LongStream.range(0, BUDGET).filter(seed -> breaks(seed, defect)).findFirst();

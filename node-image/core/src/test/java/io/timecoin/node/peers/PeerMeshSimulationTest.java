@@ -25,7 +25,7 @@ class PeerMeshSimulationTest {
     private static final Duration TIME_TO_WATCH = Duration.ofMinutes(10);
 
     static LongStream seeds() {
-        return LongStream.range(0, 25);
+        return LongStream.range(0, Integer.getInteger("simulation.seeds", 25));
     }
 
     @ParameterizedTest

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class InterruptedRolloutTest {
     private static final Duration PATIENCE = Duration.ofHours(2);
-    private static final int SEEDS = 16;
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 16);
 
     /** A rollout under disturbance, a function of its seed. */
     private static final class Story {
@@ -127,7 +127,7 @@ class InterruptedRolloutTest {
             names = {"GOOD", "NEVER_APPROVES"},
             mode = EnumSource.Mode.EXCLUDE)
     void aBadRolloutIsTakenBack(Behaviour behaviour) {
-        for (int seed = 0; seed < SEEDS / 4; seed++) {
+        for (int seed = 0; seed < Math.max(1, SEEDS / 4); seed++) {
             Story story = new Story(seed, Networks.gold(3 + seed % 8), false);
 
             story.run(behaviour, RolloutStep.ROLLED_BACK);

@@ -1,0 +1,23 @@
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  nightly:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      - run: .ci/nightly --fuzz 20m --seeds 10
+      - name: Keep the logs and the inputs that failed
+        if: failure() || cancelled()
+        uses: actions/upload-artifact@v4
+        with: {name: nightly, path: target/nightly}
