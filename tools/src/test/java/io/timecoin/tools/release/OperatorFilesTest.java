@@ -28,10 +28,16 @@ class OperatorFilesTest {
     private static final YAMLMapper YAML = new YAMLMapper();
 
     @TempDir private Path folder;
+    private String version = "";
 
     @BeforeEach
     void write() throws IOException {
-        new OperatorFiles(Path.of(".."), "1.0.0", Optional.of("r.example"))
+        // Helm takes the image's tag from here, and VersionTest keeps it equal to the project's.
+        version =
+                YAML.readTree(new File("../manifests/chart/Chart.yaml"))
+                        .path("appVersion")
+                        .asText();
+        new OperatorFiles(Path.of(".."), version, Optional.of("r.example"))
                 .write(folder, Instant.EPOCH);
     }
 
@@ -45,7 +51,7 @@ class OperatorFilesTest {
                 objects(run(List.of("kubectl", "kustomize", "../manifests/operator")));
         Map<String, JsonNode> chart = objects(chart("time-system", "{}"));
 
-        setImage(kustomized, "r.example/time-operator:1.0.0");
+        setImage(kustomized, "r.example/time-operator:" + version);
         assertThat(file).isEqualTo(kustomized).hasSizeGreaterThan(8);
         file.remove("Namespace time-system");
         assertThat(chart.keySet()).isEqualTo(file.keySet());
@@ -141,7 +147,7 @@ class OperatorFilesTest {
     /** The chart with its own values and some over them. */
     private String chart(String namespace, String values) throws IOException {
         require("helm");
-        Path archive = folder.resolve("time-operator-1.0.0.tgz");
+        Path archive = folder.resolve("time-operator-" + version + ".tgz");
         assertThat(run(List.of("tar", "-tvzf", archive.toString())).lines())
                 .as("entries of the chart, of which none may be a link")
                 .noneMatch(entry -> entry.startsWith("l"));
