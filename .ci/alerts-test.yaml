@@ -205,3 +205,19 @@ tests:
             exp_annotations:
               summary: The scheduled backup failed or is overdue
               action: The BackedUp condition in kubectl describe tnet says why.
+  - name: the operator is absent when its last replica fails or has no target, and not before
+    interval: 1m
+    input_series:
+      - {series: 'up{job="time-system/time-operator", pod="first"}', values: 1x4 0x25 stale}
+      - {series: 'up{job="time-system/time-operator", pod="second"}', values: 1x19 0x10 stale}
+      - {series: 'up{job="testnet-rpc", pod="gold-0"}', values: 1x60}
+    alert_rule_test:
+      - {eval_time: 24m, alertname: TimeOperatorAbsent}
+      - eval_time: 25m
+        alertname: TimeOperatorAbsent
+        exp_alerts: &absent
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: No replica of the operator answers scrapes
+              action: Look at the Pods and the log of the Deployment time-operator. Masternodes keep running, but nothing is rolled out or back.
+      - {eval_time: 50m, alertname: TimeOperatorAbsent, exp_alerts: *absent}

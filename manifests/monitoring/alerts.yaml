@@ -133,6 +133,14 @@ spec:
           annotations:
             summary: "A rollout failed: it was taken back, or waits for a person"
             action: kubectl describe tnet tells which gate failed, and why.
+        - alert: TimeOperatorAbsent
+          # The other alerts of this group go silent with the operator. The PodMonitor names the job NAMESPACE/time-operator.
+          expr: absent(up{job=~"(.+/)?time-operator"} == 1)
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: No replica of the operator answers scrapes
+            action: Look at the Pods and the log of the Deployment time-operator. Masternodes keep running, but nothing is rolled out or back.
         - alert: TimeOperatorFails
           expr: sum(rate(time_operator_passes_seconds_count{outcome="failure"}[5m])) > 0
           for: 10m
