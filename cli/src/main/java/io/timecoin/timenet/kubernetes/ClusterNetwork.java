@@ -3,7 +3,6 @@ package io.timecoin.timenet.kubernetes;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.machine.Machine;
@@ -16,6 +15,8 @@ import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.NetworkEvents;
+import io.timecoin.operator.platform.kubernetes.NetworkReading;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.LastSeen;
@@ -36,8 +37,16 @@ record ClusterNetwork(
     /** How soon following a log ends after its output was closed or has failed. */
     private static final Duration OUTPUT_CHECK_INTERVAL = Duration.ofMillis(200);
 
-    private Resource<TimeNetwork> resource() {
-        return client.resources(TimeNetwork.class).inNamespace(namespace).withName(name);
+    private NetworkReading read() {
+        return Optional.ofNullable(
+                        client.resources(StoredNetwork.class)
+                                .inNamespace(namespace)
+                                .withName(name)
+                                .get())
+                .map(StoredNetwork::read)
+                .orElseThrow(() ->
+                        CommandException.notFound(
+                                "network %s is gone from namespace %s".formatted(name, namespace)));
     }
 
     @Override
@@ -45,17 +54,19 @@ record ClusterNetwork(
         return "namespace " + namespace;
     }
 
+    /** An unreadable field is left out; the status names it. */
     @Override
     public TimeNetwork desired() {
-        return Optional.ofNullable(resource().get())
-                .orElseThrow(() ->
-                        CommandException.notFound(
-                                "network %s is gone from namespace %s".formatted(name, namespace)));
+        NetworkReading reading = read();
+        if (!reading.hasSpec()) {
+            throw CommandException.failed(reading.problem().orElseThrow());
+        }
+        return reading.network();
     }
 
     @Override
     public TimeNetworkStatus status() {
-        return Optional.ofNullable(desired().getStatus())
+        return Optional.ofNullable(read().network().getStatus())
                 .orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
@@ -155,7 +166,13 @@ record ClusterNetwork(
     /** Not bound to the version that was read, which the operator outdates whenever it writes the status. */
     @Override
     public void change(TimeNetwork wanted) {
-        resource()
+        Optional<String> problem = read().problem();
+        if (problem.isPresent()) {
+            throw CommandException.failed(problem.get());
+        }
+        client.resources(TimeNetwork.class)
+                .inNamespace(namespace)
+                .withName(name)
                 .edit(known -> {
                     known.getMetadata().setResourceVersion(null);
                     known.setSpec(wanted.getSpec());

@@ -9,6 +9,8 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
+import io.timecoin.operator.platform.kubernetes.TolerantJson;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.LastSeen;
@@ -57,7 +59,11 @@ public final class ClusterPlace implements Place {
         KubernetesClient connected = client;
         if (connected == null) {
             Config config = cluster.config();
-            connected = new KubernetesClientBuilder().withConfig(config).build();
+            connected =
+                    new KubernetesClientBuilder()
+                            .withKubernetesSerialization(TolerantJson.serialization())
+                            .withConfig(config)
+                            .build();
             client = connected;
         }
         return connected;
@@ -69,7 +75,7 @@ public final class ClusterPlace implements Place {
             return List.of();
         }
         return client()
-                .resources(TimeNetwork.class)
+                .resources(StoredNetwork.class)
                 .inNamespace(namespace())
                 .list()
                 .getItems()
@@ -155,13 +161,15 @@ public final class ClusterPlace implements Place {
     }
 
     private Optional<TimeNetwork> resource(String name) {
-        return Installation.isKnown(client())
-                ? Optional.ofNullable(
-                        client().resources(TimeNetwork.class)
-                                .inNamespace(namespace())
-                                .withName(name)
-                                .get())
-                : Optional.empty();
+        if (!Installation.isKnown(client())) {
+            return Optional.empty();
+        }
+        StoredNetwork stored =
+                client().resources(StoredNetwork.class)
+                        .inNamespace(namespace())
+                        .withName(name)
+                        .get();
+        return Optional.ofNullable(stored).map(_ -> named(name).desired());
     }
 
     /** Checked here too, so that nothing is built or loaded for a change that would be refused. */
@@ -195,7 +203,10 @@ public final class ClusterPlace implements Place {
                         .withNamespace(namespace())
                         .addToAnnotations(Labels.APPLIED_IMAGE, imageInFile)
                         .build());
-        client().resource(wanted).fieldManager("timenet").forceConflicts().serverSideApply();
+        // The response may still hold an unreadable field that another manager owns.
+        StoredNetwork stored =
+                client().getKubernetesSerialization().convertValue(wanted, StoredNetwork.class);
+        client().resource(stored).fieldManager("timenet").forceConflicts().serverSideApply();
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.UnreadableField;
 import java.util.List;
 
 /**
@@ -53,8 +54,16 @@ public final class TimeNetworkChecker {
         if (problems.isEmpty()) {
             problems = celCheck.check(complete, Defaulting.apply(old, definition));
         }
-        return problems.isEmpty()
-                ? new CheckResult.Accepted(TimeNetworkCodec.fromTree(complete))
-                : new CheckResult.Refused(problems);
+        return problems.isEmpty() ? convert(complete) : new CheckResult.Refused(problems);
+    }
+
+    /** Stricter than an API server, which stores values that no operator can read. */
+    private static CheckResult convert(JsonNode document) {
+        try {
+            return new CheckResult.Accepted(TimeNetworkCodec.fromTree(document));
+        } catch (IllegalArgumentException e) {
+            UnreadableField field = UnreadableField.of(e);
+            return new CheckResult.Refused(List.of(new Problem(field.path(), field.message())));
+        }
     }
 }

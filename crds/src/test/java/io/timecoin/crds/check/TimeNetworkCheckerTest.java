@@ -34,6 +34,17 @@ class TimeNetworkCheckerTest {
         assertThat(network.getSpec().masternodes().get(1).storage().size()).isEqualTo("10Gi");
     }
 
+    @Test
+    void aValueThatOnlyTheSchemaAdmitsIsRefusedByItsPath() {
+        String backup = "{schedule: '@hourly', claimName: backups, keep: 3000000000}";
+        String containers = "[{name: prepare, command: sleep 1}]";
+
+        assertThat(problems(CHECKER.check(with("/spec/backup", backup))))
+                .containsExactly("spec.backup.keep: must be an integer up to 2147483647");
+        assertThat(problems(CHECKER.check(with("/spec/masternodes/1/initContainers", containers))))
+                .containsExactly("spec.masternodes[1].initContainers[0].command: must be a list");
+    }
+
     @ParameterizedTest
     @MethodSource("manifests")
     void everyManifestIsValid(Path manifest) throws IOException {

@@ -1,0 +1,26 @@
+package io.timecoin.operator.platform.kubernetes;
+
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.UnreadableField;
+import java.util.Optional;
+
+/**
+ * What could be read of a {@link StoredNetwork}.
+ *
+ * @param network without the fields that could not be read. If there are any, its spec serves to observe the network, and must be
+ *     neither rolled out nor written back
+ * @param unreadable the first such field of the spec
+ */
+public record NetworkReading(TimeNetwork network, Optional<UnreadableField> unreadable) {
+    /** False if a required field is unreadable, so that only metadata and status are left. */
+    public boolean hasSpec() {
+        return network.getSpec() != null;
+    }
+
+    /** What is wrong with the spec and what to do, for conditions and errors. */
+    public Optional<String> problem() {
+        return unreadable.map(field ->
+                "%s of TimeNetwork %s cannot be read: %s; correct it, for example with kubectl edit. Until then the masternodes are left as they are"
+                        .formatted(field.path(), network.getMetadata().getName(), field.message()));
+    }
+}
