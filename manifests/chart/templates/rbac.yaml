@@ -44,7 +44,7 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch]
-  # Volumes grow with the spec, and are made ahead of their Pods where they begin with a backup.
+  # Volumes grow with the spec, follow storage.reclaim, and are made ahead of their Pods where they begin with a backup.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch]

@@ -13,6 +13,7 @@ import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.Placement;
 import io.timecoin.operator.controller.resources.NodeEnvironment;
 import io.timecoin.operator.controller.resources.RevisionContent;
+import io.timecoin.operator.controller.storage.Retention;
 import io.timecoin.operator.controller.storage.StorageClasses;
 import io.timecoin.operator.controller.storage.VolumeGrowth;
 import io.timecoin.operator.controller.storage.VolumeLoss;
@@ -31,12 +32,14 @@ record AuxiliaryResources(
         ClusterView cluster,
         Applier applier,
         OperatorContext operator,
-        TimeNetworkStatus stored) {
+        TimeNetworkStatus stored,
+        Optional<Finding> reclaimRefusal) {
     /** Reasons of conditions that come with a warning event. */
     private static final Set<String> NEEDS_A_PERSON =
             Set.of(
                     VolumeGrowth.REFUSED,
                     VolumeLoss.LOST,
+                    Retention.REFUSED,
                     NodeEnvironment.IGNORED,
                     BackupHealth.FAILED,
                     BackupHealth.OVERDUE,
@@ -48,7 +51,7 @@ record AuxiliaryResources(
         VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
         volumes.markVolumes();
         Finding growth = new VolumeGrowth(network, cluster, applier, classes).grow();
-        findings.add(volumes.find().orElse(growth));
+        findings.add(volumes.find().or(this::reclaimRefusal).orElse(growth));
         NodeEnvironment.ignored(network).ifPresent(findings::add);
         Optional<RevisionContent> stable =
                 Optional.ofNullable(stored.stable())
@@ -66,7 +69,7 @@ record AuxiliaryResources(
     /** Reports what can be known without writing anything. */
     List<Finding> observe(NetworkMembers identity) {
         return Stream.of(
-                        new VolumeLoss(network, cluster, applier).find(),
+                        new VolumeLoss(network, cluster, applier).find().or(this::reclaimRefusal),
                         report(backups().observe()),
                         new FundingKey(network, cluster, applier).loss(identity),
                         placement())

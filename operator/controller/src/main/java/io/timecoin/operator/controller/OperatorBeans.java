@@ -4,7 +4,6 @@ import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.RuntimeInfo;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
@@ -21,6 +20,7 @@ import io.timecoin.operator.controller.observe.NodeAddresses;
 import io.timecoin.operator.controller.observe.Observer;
 import io.timecoin.operator.controller.observe.PodRefusals;
 import io.timecoin.operator.platform.NodeClient;
+import io.timecoin.operator.platform.kubernetes.TolerantJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -63,11 +63,10 @@ final class OperatorBeans {
      */
     @Produces
     @Singleton
-    KubernetesClient client(
-            KubernetesSerialization serialization, Config config, MeterRegistry registry) {
+    KubernetesClient client(Config config, MeterRegistry registry) {
         AmazonCorrettoCryptoProvider.install();
         return new KubernetesClientBuilder()
-                .withKubernetesSerialization(serialization)
+                .withKubernetesSerialization(TolerantJson.serialization())
                 .withConfig(config)
                 .withHttpClientBuilderConsumer(http ->
                         http.addOrReplaceInterceptor(ApiMeter.REQUESTS, new ApiMeter(registry)))

@@ -26,15 +26,17 @@ import io.timecoin.operator.controller.status.IncidentStatus;
 import io.timecoin.operator.controller.status.MeasuredStatus;
 import io.timecoin.operator.controller.status.RolloutCheckpoint;
 import io.timecoin.operator.controller.status.StatusWriter;
+import io.timecoin.operator.controller.storage.Retention;
 import io.timecoin.operator.controller.storage.StorageClasses;
 import io.timecoin.operator.controller.storage.VolumeClaims;
 import io.timecoin.operator.platform.JoinedChain;
+import io.timecoin.operator.platform.kubernetes.NetworkReading;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observed;
 import io.timecoin.operator.rollout.pass.Action;
 import io.timecoin.operator.rollout.status.Finding;
-import io.timecoin.operator.rollout.status.Kstatus;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +49,7 @@ import java.util.Optional;
  * One look at one network, and what follows from it:
  *
  * <ol>
+ *   <li>What is kept when the network is deleted. A spec with an unreadable field gets no further.
  *   <li>Keys and genesis: made for a new network, guarded for any other.
  *   <li>The objects around the masternodes, and the stored revision. A new network may begin with a backup.
  *   <li>Look at the masternodes; the rollout core decides.
@@ -60,7 +63,7 @@ import java.util.Optional;
  */
 final class Reconciliation {
     /** A person has to act: no need to look often. */
-    private static final Duration AFTER_INCIDENT = Duration.ofSeconds(10);
+    static final Duration AFTER_INCIDENT = Duration.ofSeconds(10);
 
     /**
      * While nothing changes, only what nodes say of themselves is asked for, once in some blocks; Kubernetes tells the rest by
@@ -78,6 +81,7 @@ final class Reconciliation {
     private static final Duration AT_ONCE = Duration.ofMillis(50);
 
     private final TimeNetwork network;
+    private final Optional<String> specProblem;
     private final OperatorContext operator;
     private final ClusterView cluster;
     private final KubernetesClient client;
@@ -88,10 +92,14 @@ final class Reconciliation {
     private final Revisions revisions;
     private final StorageClasses classes;
     private final RolloutCheckpoint checkpoint;
+    private final Retention retention;
+    private final StatusReports reports;
     private boolean hasObserved;
 
-    Reconciliation(TimeNetwork network, Context<TimeNetwork> context, OperatorContext operator) {
-        this.network = network;
+    Reconciliation(
+            NetworkReading reading, Context<StoredNetwork> context, OperatorContext operator) {
+        this.network = reading.network();
+        this.specProblem = reading.problem();
         this.operator = operator;
         this.cluster = new ClusterView(network, context);
         this.client = context.getClient();
@@ -105,6 +113,8 @@ final class Reconciliation {
         this.revisions = new Revisions(network, cluster, applier, caches);
         this.classes = new StorageClasses(client);
         this.checkpoint = new RolloutCheckpoint(network, cluster, applier);
+        this.retention = new Retention(reading, cluster, client);
+        this.reports = new StatusReports(network, status, events, operator);
     }
 
     /** Does it; returns when to look again. */
@@ -112,7 +122,7 @@ final class Reconciliation {
         try {
             return follow();
         } catch (IncidentException e) {
-            report(e.incident());
+            reports.report(e.incident(), measured());
             return AFTER_INCIDENT;
         } catch (RuntimeException e) {
             try {
@@ -125,6 +135,14 @@ final class Reconciliation {
     }
 
     private Duration follow() throws IncidentException {
+        boolean isViewStale = retention.releaseIdentity();
+        retention.applyToVolumes();
+        if (specProblem.isPresent()) {
+            throw new IncidentException(Incident.Reason.SPEC_UNREADABLE, specProblem.get());
+        }
+        if (isViewStale) {
+            return AT_ONCE;
+        }
         if (new ConsoleRequests(network, cluster, client).serve(operator.clock().instant())) {
             return AT_ONCE;
         }
@@ -166,7 +184,8 @@ final class Reconciliation {
     }
 
     private AuxiliaryResources auxiliary() {
-        return new AuxiliaryResources(network, cluster, applier, operator, status.stored());
+        return new AuxiliaryResources(
+                network, cluster, applier, operator, status.stored(), retention.refusal());
     }
 
     private Registrations registrations(NetworkMembers identity) {
@@ -201,7 +220,7 @@ final class Reconciliation {
                         .phase(Phase.PENDING)
                         .conditions(List.of(waits))
                         .build();
-        publish(next);
+        reports.publish(next);
         return WHILE_RESTORING;
     }
 
@@ -224,7 +243,7 @@ final class Reconciliation {
                         .build();
         boolean hadIncident = IncidentStatus.isIn(previous);
         TimeNetworkStatus shown =
-                hadIncident ? summarized(IncidentStatus.stillIn(previous, next)) : next;
+                hadIncident ? reports.summarized(IncidentStatus.stillIn(previous, next)) : next;
         operator.metrics().show(network, shown);
         hasObserved = true;
         if (!store(decision, shown, now)) {
@@ -299,7 +318,7 @@ final class Reconciliation {
         findings.stream()
                 .map(finding -> finding.condition(status.stored(), generation, now))
                 .forEach(conditions::add);
-        return summarized(decided.toBuilder().conditions(conditions).build());
+        return reports.summarized(decided.toBuilder().conditions(conditions).build());
     }
 
     private boolean store(Decision decision, TimeNetworkStatus next, Instant now) {
@@ -324,40 +343,15 @@ final class Reconciliation {
                 List.of(MOST_AT_REST, Collections.max(List.of(LEAST_AT_REST, blocks))));
     }
 
-    private void report(Incident incident) {
-        TimeNetworkStatus previous = status.stored();
-        TimeNetworkStatus measured = measured();
-        Instant now = operator.clock().instant();
-        TimeNetworkStatus next =
-                IncidentStatus.of(
-                        previous, measured, incident, network.getMetadata().getGeneration(), now);
-        if (publish(next) && !IncidentStatus.reports(previous, incident)) {
-            events.tell(incident.reason().text(), incident.message(), true, now);
-        }
-    }
-
     /** After an error that a retry may get past. */
     private void refresh() {
         if (!hasObserved) {
             TimeNetworkStatus previous = status.stored();
-            publish(
+            reports.publish(
                     IncidentStatus.isIn(previous)
                             ? IncidentStatus.stillIn(previous, measured())
                             : measured());
         }
-    }
-
-    /** Metrics come first, since they need no API server. Returns whether the status was written. */
-    private boolean publish(TimeNetworkStatus edited) {
-        TimeNetworkStatus next = summarized(edited);
-        operator.metrics().show(network, next);
-        return StatusWriter.isWorthStoring(status.stored(), next, operator.clock().instant())
-                && status.store(next);
-    }
-
-    /** With {@code Reconciling} or {@code Stalled} as they follow from conditions that were edited here. */
-    private TimeNetworkStatus summarized(TimeNetworkStatus edited) {
-        return Kstatus.addTo(edited, status.stored(), operator.clock().instant());
     }
 
     /** The stored status, with the masternodes as they are now if this reconcile did not get as far as observing them. */

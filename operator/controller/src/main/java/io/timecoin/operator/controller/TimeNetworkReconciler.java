@@ -13,8 +13,13 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.status.EventWriter;
+import io.timecoin.operator.controller.status.StatusWriter;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.NetworkReading;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +37,7 @@ import java.util.stream.Collectors;
         initialInterval = 500,
         intervalMultiplier = 2,
         maxInterval = 30_000)
-public class TimeNetworkReconciler implements Reconciler<TimeNetwork> {
+public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
     private final OperatorContext operator;
 
     TimeNetworkReconciler(OperatorContext operator) {
@@ -40,15 +45,32 @@ public class TimeNetworkReconciler implements Reconciler<TimeNetwork> {
     }
 
     @Override
-    public UpdateControl<TimeNetwork> reconcile(TimeNetwork network, Context<TimeNetwork> context) {
-        return UpdateControl.<TimeNetwork>noUpdate()
-                .rescheduleAfter(new Reconciliation(network, context, operator).run());
+    public UpdateControl<StoredNetwork> reconcile(
+            StoredNetwork stored, Context<StoredNetwork> context) {
+        NetworkReading reading = stored.read();
+        if (!reading.hasSpec()) {
+            reportWithoutSpec(reading, context);
+            return UpdateControl.<StoredNetwork>noUpdate()
+                    .rescheduleAfter(Reconciliation.AFTER_INCIDENT);
+        }
+        return UpdateControl.<StoredNetwork>noUpdate()
+                .rescheduleAfter(new Reconciliation(reading, context, operator).run());
+    }
+
+    /** Without a spec nothing can be observed: the status keeps its last measurements. */
+    private void reportWithoutSpec(NetworkReading reading, Context<StoredNetwork> context) {
+        TimeNetwork network = reading.network();
+        StatusWriter status = new StatusWriter(network, context);
+        Incident incident =
+                new Incident(Incident.Reason.SPEC_UNREADABLE, reading.problem().orElseThrow());
+        new StatusReports(network, status, new EventWriter(context.getClient(), network), operator)
+                .report(incident, status.stored());
     }
 
     @Override
-    public List<EventSource<?, TimeNetwork>> prepareEventSources(
-            EventSourceContext<TimeNetwork> context) {
-        List<EventSource<?, TimeNetwork>> sources = new ArrayList<>();
+    public List<EventSource<?, StoredNetwork>> prepareEventSources(
+            EventSourceContext<StoredNetwork> context) {
+        List<EventSource<?, StoredNetwork>> sources = new ArrayList<>();
         for (Class<? extends HasMetadata> kind : ClusterView.KINDS) {
             sources.add(new InformerEventSource<>(watching(kind), context));
         }
@@ -57,7 +79,7 @@ public class TimeNetworkReconciler implements Reconciler<TimeNetwork> {
 
     private static <T extends HasMetadata> InformerEventSourceConfiguration<T> watching(
             Class<T> kind) {
-        return InformerEventSourceConfiguration.from(kind, TimeNetwork.class)
+        return InformerEventSourceConfiguration.from(kind, StoredNetwork.class)
                 .withLabelSelector(Labels.MANAGED)
                 .withNamespacesInheritedFromController()
                 .withSecondaryToPrimaryMapper(TimeNetworkReconciler::networkOf)

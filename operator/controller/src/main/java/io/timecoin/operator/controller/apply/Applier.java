@@ -143,9 +143,14 @@ public final class Applier {
         }
     }
 
+    /** Whether the API server said no, so that a retry is of no use. */
+    public static boolean isRefusal(KubernetesClientException e) {
+        return REFUSALS.contains(e.getCode());
+    }
+
     /** What is refused stays so until a person acted; whatever else went wrong may be over with the next pass. */
     private static IncidentException refusal(HasMetadata desired, KubernetesClientException e) {
-        if (!REFUSALS.contains(e.getCode()) && !isUnknownField(e)) {
+        if (!isRefusal(e) && !isUnknownField(e)) {
             throw e;
         }
         return new IncidentException(
@@ -197,7 +202,7 @@ public final class Applier {
             client.resource(trial).dryRun().create();
             return false;
         } catch (KubernetesClientException e) {
-            if (!REFUSALS.contains(e.getCode())) {
+            if (!isRefusal(e)) {
                 throw e;
             }
             return Optional.ofNullable(e.getStatus()).map(Status::getDetails).stream()
@@ -310,15 +315,19 @@ public final class Applier {
         if (!metadata.getOwnerReferences().equals(owners)
                 || !metadata.getLabels().entrySet().containsAll(labels.entrySet())) {
             LOG.info("sets labels and owners of {} {}", live.getKind(), metadata.getName());
-            patchMetadata(
-                    live,
-                    Map.of(
-                            VERSION,
-                            metadata.getResourceVersion(),
-                            "labels",
-                            labels,
-                            "ownerReferences",
-                            owners));
+            try {
+                patchMetadata(
+                        live,
+                        Map.of(
+                                VERSION,
+                                metadata.getResourceVersion(),
+                                "labels",
+                                labels,
+                                "ownerReferences",
+                                owners));
+            } catch (KubernetesClientException e) {
+                throw refusal(live, e);
+            }
         }
     }
 

@@ -37,6 +37,8 @@ public record Incident(Reason reason, String message) {
         NAMESPACE_GOING("NamespaceGoing"),
         /** The API server refuses an object that follows from the spec. */
         OBJECT_REFUSED("ObjectRefused"),
+        /** The API server stores a value in the spec that the operator cannot read. */
+        SPEC_UNREADABLE("SpecUnreadable"),
         /** A new volume is to come from a storage class that does not exist. */
         STORAGE_CLASS_MISSING("StorageClassMissing"),
         /** The Secret that spec.rpc.tls names is missing or incomplete. */

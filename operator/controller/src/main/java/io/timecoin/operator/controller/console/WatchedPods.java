@@ -18,7 +18,9 @@ import io.timecoin.operator.controller.resources.Ports;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.NetworkEvents;
+import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.io.InterruptedIOException;
 import java.net.URI;
 import java.time.Duration;
@@ -44,13 +46,22 @@ public record WatchedPods(KubernetesClient client, String namespace, Names names
         return client.secrets().inNamespace(namespace).withName(names.console()).require();
     }
 
-    private Resource<TimeNetwork> resource() {
-        return client.resources(TimeNetwork.class).inNamespace(namespace).withName(names.network());
+    private NetworkReading read() {
+        return client.resources(StoredNetwork.class)
+                .inNamespace(namespace)
+                .withName(names.network())
+                .require()
+                .read();
     }
 
+    /** An unreadable field is left out; the status names it. */
     @Override
     public TimeNetwork seen() {
-        return resource().require();
+        NetworkReading reading = read();
+        if (!reading.hasSpec()) {
+            throw new IllegalStateException(reading.problem().orElseThrow());
+        }
+        return reading.network();
     }
 
     @Override
@@ -96,7 +107,13 @@ public record WatchedPods(KubernetesClient client, String namespace, Names names
     /** Returns once the operator has changed the spec. */
     @Override
     public void change(NetworkChange change) throws InterruptedIOException, RefusedException {
-        ConsoleRequest request = ConsoleRequest.of(change, seen().getMetadata().getGeneration());
+        NetworkReading reading = read();
+        Optional<String> problem = reading.problem();
+        if (problem.isPresent()) {
+            throw new RefusedException(problem.get());
+        }
+        ConsoleRequest request =
+                ConsoleRequest.of(change, reading.network().getMetadata().getGeneration());
         try {
             requests().patch(PatchContext.of(PatchType.JSON_MERGE), request.submission());
             String outcome = awaitOutcome(request);

@@ -14,6 +14,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class ClusterView {
      * The view of one pass. The objects come from the informers themselves: the SDK's way to those of a network leads through
      * sets, and so hashes all that every Pod says.
      */
-    public ClusterView(TimeNetwork network, Context<TimeNetwork> context) {
+    public ClusterView(TimeNetwork network, Context<StoredNetwork> context) {
         for (Class<? extends HasMetadata> kind : KINDS) {
             Map<String, HasMetadata> byName = new LinkedHashMap<>();
             informer(kind, context)
@@ -53,9 +54,9 @@ public final class ClusterView {
         }
     }
 
-    private static <T extends HasMetadata> InformerEventSource<T, TimeNetwork> informer(
-            Class<T> kind, Context<TimeNetwork> context) {
-        return (InformerEventSource<T, TimeNetwork>)
+    private static <T extends HasMetadata> InformerEventSource<T, StoredNetwork> informer(
+            Class<T> kind, Context<StoredNetwork> context) {
+        return (InformerEventSource<T, StoredNetwork>)
                 context.eventSourceRetriever().getEventSourceFor(kind);
     }
 

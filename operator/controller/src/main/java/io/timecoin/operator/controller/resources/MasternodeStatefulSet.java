@@ -89,14 +89,15 @@ public final class MasternodeStatefulSet {
     }
 
     /** What becomes of its volume, as it was written last. */
-    static ReclaimPolicy reclaim(StatefulSet live) {
+    public static ReclaimPolicy reclaim(StatefulSet live) {
         String written = live.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted();
         return whenDeleted(ReclaimPolicy.DELETE).equals(written)
                 ? ReclaimPolicy.DELETE
                 : ReclaimPolicy.RETAIN;
     }
 
-    private static String whenDeleted(ReclaimPolicy reclaim) {
+    /** The value of {@code whenDeleted} in the retention policy. */
+    public static String whenDeleted(ReclaimPolicy reclaim) {
         return switch (reclaim) {
             case DELETE -> "Delete";
             case RETAIN -> "Retain";

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.status;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -7,6 +8,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations.Options;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,19 +20,19 @@ public final class StatusWriter {
     /** A chain moves all the time; while nothing else changes, people are told so often. */
     private static final Duration QUIET_INTERVAL = Duration.ofSeconds(20);
 
-    private TimeNetwork network;
-    private final Context<TimeNetwork> context;
+    private ObjectMeta metadata;
+    private Optional<TimeNetworkStatus> stored;
+    private final Context<StoredNetwork> context;
 
-    public StatusWriter(TimeNetwork network, Context<TimeNetwork> context) {
-        this.network = network;
+    public StatusWriter(TimeNetwork network, Context<StoredNetwork> context) {
+        this.metadata = network.getMetadata();
+        this.stored = Optional.ofNullable(network.getStatus());
         this.context = context;
     }
 
     /** The status as it was read, or as this writer stored it since. */
     public TimeNetworkStatus stored() {
-        return network.getStatus() == null
-                ? TimeNetworkStatus.builder().build()
-                : network.getStatus();
+        return stored.orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
     /**
@@ -39,18 +41,20 @@ public final class StatusWriter {
      * @return false if another was stored meanwhile: what was decided from the old one is void
      */
     public boolean store(TimeNetworkStatus status) {
-        TimeNetwork fresh = new TimeNetwork();
-        fresh.setMetadata(
-                new ObjectMetaBuilder()
-                        .withName(network.getMetadata().getName())
-                        .withNamespace(network.getMetadata().getNamespace())
-                        .withResourceVersion(network.getMetadata().getResourceVersion())
-                        .build());
-        fresh.setStatus(status);
+        StoredNetwork patch =
+                StoredNetwork.withStatus(
+                        new ObjectMetaBuilder()
+                                .withName(metadata.getName())
+                                .withNamespace(metadata.getNamespace())
+                                .withResourceVersion(metadata.getResourceVersion())
+                                .build(),
+                        status);
         try {
-            network =
+            StoredNetwork written =
                     context.resourceOperations()
-                            .serverSideApplyPrimaryStatus(fresh, Options.cacheOnly());
+                            .serverSideApplyPrimaryStatus(patch, Options.cacheOnly());
+            metadata = written.getMetadata();
+            stored = written.readStatus();
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {

@@ -1,0 +1,203 @@
+package io.timecoin.operator.controller.storage;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
+import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.resources.FundingSecret;
+import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
+import io.timecoin.operator.controller.resources.Ownership;
+import io.timecoin.operator.platform.SharedChain;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.platform.kubernetes.NetworkReading;
+import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.text.Words;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies {@code storage.reclaim} to the objects that exist. A network can be deleted at any moment, so this comes before every step
+ * that can block a reconcile, and depends on none of them.
+ */
+public final class Retention {
+    /** Reason of the condition {@code VolumesMatch}. */
+    public static final String REFUSED = "ReclaimRefused";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
+
+    private final TimeNetwork network;
+    private final boolean isSpecComplete;
+    private final ClusterView cluster;
+    private final KubernetesClient client;
+    private final Names names;
+    private final List<String> refused = new ArrayList<>();
+
+    public Retention(NetworkReading reading, ClusterView cluster, KubernetesClient client) {
+        this.network = reading.network();
+        this.isSpecComplete = reading.unreadable().isEmpty();
+        this.cluster = cluster;
+        this.client = client;
+        this.names = new Names(network.getMetadata().getName());
+    }
+
+    /**
+     * Releases the keys and the genesis if they are to be retained. The reverse is left to the step that verifies them.
+     *
+     * @return whether one was changed, so that the cluster view is out of date
+     */
+    public boolean releaseIdentity() {
+        if (!Ownership.ofIdentity(network).isEmpty()) {
+            return false;
+        }
+        boolean changed = false;
+        for (HasMetadata object : identity()) {
+            if (object.hasOwnerReferenceFor(network)) {
+                changed |= release(object, network);
+            }
+        }
+        return changed;
+    }
+
+    /** Sets what becomes of each volume. A spec with an unreadable field can retain a volume, but never gives one up. */
+    public void applyToVolumes() {
+        for (StatefulSet set : cluster.all(StatefulSet.class)) {
+            if (set.hasOwnerReferenceFor(network) && !set.isMarkedForDeletion()) {
+                ReclaimPolicy wanted = wanted(set);
+                if (isSpecComplete || wanted == ReclaimPolicy.RETAIN) {
+                    setPolicy(set, wanted);
+                    claimWithoutPod(set).ifPresent(claim -> setOwner(claim, set, wanted));
+                }
+            }
+        }
+    }
+
+    /** The condition, if the API server refused a change. Masternodes run without it, so this blocks nothing. */
+    public Optional<Finding> refusal() {
+        return refused.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                VolumeGrowth.TYPE,
+                                false,
+                                REFUSED,
+                                "storage.reclaim is not in effect: %s; allow the change, or wake the masternodes, before you delete the network"
+                                        .formatted(Words.few(refused))));
+    }
+
+    private List<HasMetadata> identity() {
+        Stream<Secret> keys =
+                cluster.all(Secret.class).stream()
+                        .filter(secret -> Labels.find(secret, Labels.MASTERNODE).isPresent());
+        return Stream.<Stream<? extends HasMetadata>>of(
+                        keys,
+                        cluster.find(Secret.class, FundingSecret.name(network)).stream(),
+                        cluster.find(ConfigMap.class, names.genesis()).stream())
+                .<HasMetadata>flatMap(objects -> objects)
+                .toList();
+    }
+
+    /** For a pool that left the spec, its last policy counts. */
+    private ReclaimPolicy wanted(StatefulSet set) {
+        Optional<String> name = Labels.find(set, Labels.POOL);
+        return network.getSpec().masternodes().stream()
+                .filter(pool -> name.equals(Optional.of(pool.name())))
+                .findFirst()
+                .map(SharedChain.of(network)::reclaim)
+                .orElseGet(() -> MasternodeStatefulSet.reclaim(set));
+    }
+
+    private void setPolicy(StatefulSet set, ReclaimPolicy wanted) {
+        if (MasternodeStatefulSet.reclaim(set) != wanted) {
+            Map<String, String> policy =
+                    Map.of("whenDeleted", MasternodeStatefulSet.whenDeleted(wanted));
+            patch(set, Map.of("spec", Map.of("persistentVolumeClaimRetentionPolicy", policy)));
+        }
+    }
+
+    /** The StatefulSet controller updates the owner of a claim only while it has the claim's Pod. */
+    private Optional<PersistentVolumeClaim> claimWithoutPod(StatefulSet set) {
+        return Labels.find(set, Labels.MASTERNODE)
+                .filter(masternode ->
+                        cluster.find(Pod.class, names.pod(masternode))
+                                .filter(pod -> !pod.isMarkedForDeletion())
+                                .isEmpty())
+                .flatMap(masternode ->
+                        cluster.find(PersistentVolumeClaim.class, names.claim(masternode)));
+    }
+
+    /** A claim that has another owner is not taken over, nor one whose Pod is about to be created. */
+    private void setOwner(PersistentVolumeClaim claim, StatefulSet set, ReclaimPolicy wanted) {
+        if (wanted == ReclaimPolicy.RETAIN && claim.hasOwnerReferenceFor(set)) {
+            release(claim, set);
+        } else if (wanted == ReclaimPolicy.DELETE
+                && set.getSpec().getReplicas() == 0
+                && claim.getMetadata().getOwnerReferences().isEmpty()) {
+            OwnerReference owner =
+                    new OwnerReferenceBuilder()
+                            .withApiVersion(set.getApiVersion())
+                            .withKind(set.getKind())
+                            .withName(set.getMetadata().getName())
+                            .withUid(set.getMetadata().getUid())
+                            .withController(true)
+                            .build();
+            patchOwners(claim, owner);
+        }
+    }
+
+    private boolean release(HasMetadata object, HasMetadata owner) {
+        return patchOwners(object, Map.of("$patch", "delete", "uid", owner.getMetadata().getUid()));
+    }
+
+    /** Owner references merge by UID, so the patch needs no resource version and leaves other owners alone. */
+    private boolean patchOwners(HasMetadata object, Object entry) {
+        return patch(object, Map.of("metadata", Map.of("ownerReferences", List.of(entry))));
+    }
+
+    /** Returns whether the object was patched. */
+    private boolean patch(HasMetadata object, Map<String, ?> patch) {
+        String name = object.getKind() + " " + object.getMetadata().getName();
+        LOG.info("applies storage.reclaim to {}", name);
+        try {
+            client.resource(object)
+                    .patch(
+                            new PatchContext.Builder()
+                                    .withPatchType(PatchType.STRATEGIC_MERGE)
+                                    .withFieldManager(Applier.FIELD_MANAGER)
+                                    .build(),
+                            client.getKubernetesSerialization().asJson(patch));
+            return true;
+        } catch (KubernetesClientException e) {
+            if (Applier.isRefusal(e)) {
+                refused.add(
+                        "%s was refused (%s)"
+                                .formatted(
+                                        name,
+                                        e.getStatus() == null
+                                                ? e.getMessage()
+                                                : e.getStatus().getMessage()));
+            } else if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
+    }
+}
