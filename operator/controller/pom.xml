@@ -153,6 +153,14 @@
             <!-- Each new client wraps the key of the tests' own API server, in memory: 10,000 rounds by default. -->
             <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
           </systemPropertyVariables>
+          <!-- Inherited by etcd, kube-apiserver and kubectl. -->
+          <environmentVariables>
+            <!-- Go collects garbage less often, up to a heap of this size. -->
+            <GOGC>400</GOGC>
+            <GOMEMLIMIT>1536MiB</GOMEMLIMIT>
+            <!-- The data lasts for one run, and a busy disk would delay every write. -->
+            <ETCD_UNSAFE_NO_FSYNC>true</ETCD_UNSAFE_NO_FSYNC>
+          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.cluster;
 
+import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;
 import io.fabric8.kubeapitest.Utils;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -44,9 +46,14 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         private final Path folder;
         private final KubeAPIServer server;
         private final KubernetesClient admin;
+        private final Watches watches;
+        private Optional<String> installation = Optional.empty();
 
         private Running(Path programs) {
             this.programs = programs;
+            // As in the operator. Java's own TLS is slow without the second compiler, which these
+            // tests turn off.
+            AmazonCorrettoCryptoProvider.install();
             try {
                 folder = Files.createTempDirectory("api-server");
                 Path binaries = folder.resolve("k8s/1.34.0" + Utils.platformSuffix(new OSInfo()));
@@ -58,6 +65,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
                                         .withTestDir(folder.toString())
                                         .withApiServerVersion("1.34.0")
                                         .withOfflineMode(true)
+                                        .withApiServerFlag("--enable-priority-and-fairness=false")
                                         .withStartupTimeout(STARTUP_MILLIS)
                                         .build());
                 server.start();
@@ -65,9 +73,38 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
                 admin = client();
                 admin.load(Files.newInputStream(CRD)).create();
                 awaitCrd();
+                watches = new Watches(admin);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+
+        /** Another server with its own etcd, for an operator that watches every namespace; the caller closes it. */
+        Running another() {
+            return new Running(programs);
+        }
+
+        /** A client with all rights that every test shares, and none closes. */
+        KubernetesClient admin() {
+            return admin;
+        }
+
+        Watches watches() {
+            return watches;
+        }
+
+        /** Applies {@code manifests/operator}, once per server; returns what kubectl printed. */
+        synchronized String install() {
+            if (installation.isEmpty()) {
+                installation =
+                        Optional.of(
+                                kubectl(
+                                        "apply",
+                                        "--server-side",
+                                        "-k",
+                                        "../../manifests/operator"));
+            }
+            return installation.orElseThrow();
         }
 
         /** A new client with all rights. */
@@ -87,10 +124,10 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
         /** Runs kubectl against this server; returns what it printed. */
         public String kubectl(String... arguments) {
             try {
-
                 List<String> command = new ArrayList<>();
                 command.add(programs.resolve("kubectl").toString());
                 command.add("--kubeconfig=" + folder.resolve("kubeconfig"));
+                command.add("--cache-dir=" + folder.resolve("kubectl-cache"));
                 command.addAll(List.of(arguments));
                 Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
                 return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -157,6 +194,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
 
         @Override
         public void close() {
+            watches.close();
             admin.close();
             server.stop();
         }

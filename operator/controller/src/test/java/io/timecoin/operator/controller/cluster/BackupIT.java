@@ -20,9 +20,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Backups by a schedule, and a network that begins with one. */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class BackupIT {
     private static final String NAME = "testnet-backup";
     private static final String RESTORE = "  restore: {claimName: backups, rewind: true}\n";

@@ -13,21 +13,37 @@ import io.timecoin.operator.controller.console.WatchedPods;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The objects of a console, and what its Pod may do. */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class ConsoleIT {
     private static final String NAME = "testnet-console";
     private static final String YAML = TestCluster.YAML + "  console: {enabled: true}\n";
 
-    @Test
-    void itGetsTokensAndNoKeysAndGoesWhenSwitchedOff(ApiServer.Running server) {
-        try (TestCluster cluster = TestCluster.installed(server)) {
+    @Nested
+    @SharedSetUp
+    class OnOneNetwork {
+        @AutoClose private TestCluster cluster;
+
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = TestCluster.installed(server);
             cluster.bootstrap(YAML);
             cluster.awaitCondition("ConsoleAvailable", "NotReady");
+        }
 
+        @Test
+        @Order(1)
+        void itGetsTokensAndNoKeys(ApiServer.Running server) {
             assertThat(
                             cluster.find(Deployment.class, NAME)
                                     .orElseThrow()
@@ -42,57 +58,61 @@ class ConsoleIT {
                 assertThatThrownBy(() -> secrets.withName("testnet-gold-0-key").get())
                         .hasMessageContaining("forbidden");
             }
+        }
 
+        @Test
+        @Order(2)
+        void itCannotWriteTheSpecAndAsksTheOperatorInstead(ApiServer.Running server)
+                throws Exception {
+            try (KubernetesClient account = server.clientOf(cluster.namespace(), NAME)) {
+                WatchedPods console =
+                        new WatchedPods(account, cluster.namespace(), new Names("testnet"));
+                PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+
+                assertThatThrownBy(() ->
+                                account.resource(console.seen())
+                                        .patch(merge, "{\"spec\":{\"image\":\"other:1\"}}"))
+                        .hasMessageContaining("forbidden");
+                assertThatThrownBy(() -> console.change(NetworkChange.ROLL_BACK))
+                        .hasMessageContaining("nothing to go back to");
+                console.change(NetworkChange.PAUSE);
+                assertThat(console.seen().getSpec().rollout().paused()).isTrue();
+
+                var requests = account.configMaps().inNamespace(cluster.namespace()).withName(NAME);
+                Map.of(
+                                "resume",
+                                "the spec has changed",
+                                "other:1",
+                                "must be pause, resume or roll-back")
+                        .forEach((action, refusal) -> {
+                            requests.patch(
+                                    merge,
+                                    "{\"data\":{\"action\":\"%s\",\"outcome\":null}}"
+                                            .formatted(action));
+                            cluster.awaitTrue(
+                                    "answered",
+                                    () -> requests.get().getData().containsKey("outcome"));
+                            assertThat(requests.get().getData().get("outcome")).contains(refusal);
+                        });
+                assertThat(console.seen().getSpec().rollout().paused()).isTrue();
+
+                console.change(NetworkChange.GO_ON);
+                String before = console.seen().getSpec().image();
+                cluster.apply(YAML.replace(before, "time-node:9.0.0"), Behaviour.GOOD);
+                console.change(NetworkChange.ROLL_BACK);
+                assertThat(console.seen().getSpec().image()).isEqualTo(before);
+                assertThat(console.seen().getSpec().rollout().paused()).isFalse();
+                cluster.awaitEvents("ConsoleRequest");
+            }
+        }
+
+        @Test
+        @Order(3)
+        void itGoesWhenSwitchedOff() {
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 
             cluster.awaitTrue(
                     "without a console", () -> cluster.find(Secret.class, NAME).isEmpty());
-        }
-    }
-
-    @Test
-    void itCannotWriteTheSpecAndAsksTheOperatorInstead(ApiServer.Running server) throws Exception {
-        try (TestCluster cluster = TestCluster.installed(server);
-                KubernetesClient account = server.clientOf(cluster.namespace(), NAME)) {
-            cluster.bootstrap(YAML);
-            cluster.awaitCondition("ConsoleAvailable", "NotReady");
-            WatchedPods console =
-                    new WatchedPods(account, cluster.namespace(), new Names("testnet"));
-            PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
-
-            assertThatThrownBy(() ->
-                            account.resource(console.seen())
-                                    .patch(merge, "{\"spec\":{\"image\":\"other:1\"}}"))
-                    .hasMessageContaining("forbidden");
-            assertThatThrownBy(() -> console.change(NetworkChange.ROLL_BACK))
-                    .hasMessageContaining("nothing to go back to");
-            console.change(NetworkChange.PAUSE);
-            assertThat(console.seen().getSpec().rollout().paused()).isTrue();
-
-            var requests = account.configMaps().inNamespace(cluster.namespace()).withName(NAME);
-            Map.of(
-                            "resume",
-                            "the spec has changed",
-                            "other:1",
-                            "must be pause, resume or roll-back")
-                    .forEach((action, refusal) -> {
-                        requests.patch(
-                                merge,
-                                "{\"data\":{\"action\":\"%s\",\"outcome\":null}}"
-                                        .formatted(action));
-                        cluster.awaitTrue(
-                                "answered", () -> requests.get().getData().containsKey("outcome"));
-                        assertThat(requests.get().getData().get("outcome")).contains(refusal);
-                    });
-            assertThat(console.seen().getSpec().rollout().paused()).isTrue();
-
-            console.change(NetworkChange.GO_ON);
-            String before = console.seen().getSpec().image();
-            cluster.apply(YAML.replace(before, "time-node:9.0.0"), Behaviour.GOOD);
-            console.change(NetworkChange.ROLL_BACK);
-            assertThat(console.seen().getSpec().image()).isEqualTo(before);
-            assertThat(console.seen().getSpec().rollout().paused()).isFalse();
-            cluster.awaitEvents("ConsoleRequest");
         }
     }
 

@@ -118,45 +118,42 @@ class CrdRulesIT {
 
     private static final Path CRD = Path.of("../../crds/timenetworks.time-coin.io.yaml");
 
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+
     @ParameterizedTest
     @FieldSource("REFUSED")
     void refusesAndAccepts(String row, ApiServer.Running server) {
         List<String> cells = cells(row);
         String part = cells.get(0);
-        try (KubernetesClient client = server.client()) {
-            assertThat(YAML).contains(part);
-            assertThat(create(client, YAML.replace(part, cells.get(1)))).contains(cells.get(2));
-            assertThat(create(client, YAML.replace(part, cells.get(3)))).isEmpty();
-        }
+        KubernetesClient client = server.admin();
+        assertThat(YAML).contains(part);
+        assertThat(create(client, YAML.replace(part, cells.get(1)))).contains(cells.get(2));
+        assertThat(create(client, YAML.replace(part, cells.get(3)))).isEmpty();
     }
 
     @ParameterizedTest
     @FieldSource("REFUSED_BESIDE_JOIN")
     void refusesWhatAJoinedChainCannotHave(String row, ApiServer.Running server) {
         List<String> cells = cells(row);
-        try (KubernetesClient client = server.client()) {
-            assertThat(create(client, JOINED)).isEmpty();
-            assertThat(create(client, JOINED.replace(cells.get(0), cells.get(1))))
-                    .contains(cells.get(2));
-        }
+        KubernetesClient client = server.admin();
+        assertThat(create(client, JOINED)).isEmpty();
+        assertThat(create(client, JOINED.replace(cells.get(0), cells.get(1))))
+                .contains(cells.get(2));
     }
 
     @Test
     void refusesTierFreeOnMainnetAlone(ApiServer.Running server) {
-        try (KubernetesClient client = server.client()) {
-            String free = YAML.replace("tier: Bronze", "tier: Free");
+        KubernetesClient client = server.admin();
+        String free = YAML.replace("tier: Bronze", "tier: Free");
 
-            assertThat(create(client, free.replace("Testnet", "Mainnet")))
-                    .contains(FREE_ON_MAINNET);
-            assertThat(create(client, free)).isEmpty();
-            assertThat(create(client, YAML.replace("Testnet", "Mainnet"))).isEmpty();
+        assertThat(create(client, free.replace("Testnet", "Mainnet"))).contains(FREE_ON_MAINNET);
+        assertThat(create(client, free)).isEmpty();
+        assertThat(create(client, YAML.replace("Testnet", "Mainnet"))).isEmpty();
 
-            String admitting =
-                    YAML.replace("blockInterval: 2s", "blockInterval: 2s, admission: Free");
-            assertThat(create(client, admitting.replace("Testnet", "Mainnet")))
-                    .contains(FREE_ADMISSION);
-            assertThat(create(client, admitting)).isEmpty();
-        }
+        String admitting = YAML.replace("blockInterval: 2s", "blockInterval: 2s, admission: Free");
+        assertThat(create(client, admitting.replace("Testnet", "Mainnet")))
+                .contains(FREE_ADMISSION);
+        assertThat(create(client, admitting)).isEmpty();
     }
 
     @ParameterizedTest
@@ -164,28 +161,25 @@ class CrdRulesIT {
     void refusesChangesOfWhatIsFixed(String row, ApiServer.Running server) {
         List<String> cells = cells(row);
         String part = cells.get(0);
-        try (KubernetesClient client = server.client()) {
-            assertThat(YAML).contains(part);
-            String existing = YAML.replace("name: rules", "name: changed");
-            client.resource(parse(existing)).createOr(known -> known.update());
+        KubernetesClient client = server.admin();
+        assertThat(YAML).contains(part);
+        String existing = YAML.replace("name: rules", "name: changed");
+        client.resource(parse(existing)).createOr(known -> known.update());
 
-            assertThat(update(client, existing.replace(part, cells.get(1)))).contains(cells.get(2));
-            assertThat(update(client, existing.replace("size: 10Gi", "size: 11Gi"))).isEmpty();
-            assertThat(update(client, existing.replace(":1.0.0", ":1.1.0"))).isEmpty();
-        }
+        assertThat(update(client, existing.replace(part, cells.get(1)))).contains(cells.get(2));
+        assertThat(update(client, existing.replace("size: 10Gi", "size: 11Gi"))).isEmpty();
+        assertThat(update(client, existing.replace(":1.0.0", ":1.1.0"))).isEmpty();
     }
 
     @Test
     void refusesToDropAnAcceptedRecoveryByOmission(ApiServer.Running server) {
-        try (KubernetesClient client = server.client()) {
-            String before = YAML.replace("name: rules", "name: recovered");
-            String recovered =
-                    before + "  recovery: {accepted: [7-%s]}\n".formatted("ab".repeat(32));
-            client.resource(parse(recovered)).create();
+        KubernetesClient client = server.admin();
+        String before = YAML.replace("name: rules", "name: recovered");
+        String recovered = before + "  recovery: {accepted: [7-%s]}\n".formatted("ab".repeat(32));
+        client.resource(parse(recovered)).create();
 
-            assertThat(update(client, before)).contains(RECOVERY_DROPPED);
-            assertThat(update(client, before + "  recovery: {accepted: []}\n")).isEmpty();
-        }
+        assertThat(update(client, before)).contains(RECOVERY_DROPPED);
+        assertThat(update(client, before + "  recovery: {accepted: []}\n")).isEmpty();
     }
 
     @Test
@@ -213,12 +207,11 @@ class CrdRulesIT {
         List<OutOfBounds> wrong = OutOfBounds.of(spec);
         assertThat(wrong).hasSizeGreaterThan(60);
 
-        try (KubernetesClient client = server.client()) {
-            for (OutOfBounds one : wrong) {
-                GenericKubernetesResource document = one.in(YAML);
-                String refusal = message(() -> client.resource(document).dryRun().create());
-                assertThat(refusal).as(one.toString()).contains(one.path());
-            }
+        KubernetesClient client = server.admin();
+        for (OutOfBounds one : wrong) {
+            GenericKubernetesResource document = one.in(YAML);
+            String refusal = message(() -> client.resource(document).dryRun().create());
+            assertThat(refusal).as(one.toString()).contains(one.path());
         }
     }
 
@@ -246,6 +239,6 @@ class CrdRulesIT {
     }
 
     private static GenericKubernetesResource parse(String yaml) {
-        return new KubernetesSerialization().unmarshal(yaml, GenericKubernetesResource.class);
+        return SERIALIZATION.unmarshal(yaml, GenericKubernetesResource.class);
     }
 }

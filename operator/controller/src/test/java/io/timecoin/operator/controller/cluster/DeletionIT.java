@@ -13,22 +13,54 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What becomes of a network's objects when it is deleted ({@code storage.reclaim}). */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class DeletionIT {
     private static final String GOLD = "{name: gold, tier: Gold, replicas: 2}";
     private static final String RETAINED =
             TestCluster.YAML.replace(
                     GOLD, "{name: gold, tier: Gold, replicas: 2, storage: {reclaim: Retain}}");
 
-    @Test
-    void everythingGoesWithTheNetwork(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
+    @Nested
+    @SharedSetUp
+    class OnOneNetwork {
+        @AutoClose private TestCluster cluster;
 
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = new TestCluster(server);
+            cluster.bootstrap();
+        }
+
+        @Test
+        @Order(1)
+        void whoSetsRetainLaterKeepsKeysAndGenesisToo() {
+            assertThat(identity(cluster)).isEmpty();
+
+            cluster.apply(RETAINED, Behaviour.GOOD);
+            cluster.awaitTrue("kept", () -> identity(cluster).size() == 8);
+
+            cluster.apply(
+                    TestCluster.YAML.replace(
+                            GOLD, GOLD.replace("2}", "2, storage: {reclaim: Delete}}")),
+                    Behaviour.GOOD);
+            cluster.awaitTrue("goes again", () -> identity(cluster).isEmpty());
+            assertThat(cluster.status().history()).hasSize(1);
+        }
+
+        @Test
+        @Order(2)
+        void everythingGoesWithTheNetwork() {
             cluster.deleteNetwork();
 
             cluster.awaitTrue("nothing left", () -> cluster.versions().isEmpty());
@@ -100,24 +132,6 @@ class DeletionIT {
 
             cluster.bootstrap(RETAINED);
             assertThat(identity(cluster)).isEqualTo(identity);
-        }
-    }
-
-    @Test
-    void whoSetsRetainLaterKeepsKeysAndGenesisToo(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            assertThat(identity(cluster)).isEmpty();
-
-            cluster.apply(RETAINED, Behaviour.GOOD);
-            cluster.awaitTrue("kept", () -> identity(cluster).size() == 8);
-
-            cluster.apply(
-                    TestCluster.YAML.replace(
-                            GOLD, GOLD.replace("2}", "2, storage: {reclaim: Delete}}")),
-                    Behaviour.GOOD);
-            cluster.awaitTrue("goes again", () -> identity(cluster).isEmpty());
-            assertThat(cluster.status().history()).hasSize(1);
         }
     }
 

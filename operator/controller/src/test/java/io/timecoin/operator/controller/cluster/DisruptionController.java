@@ -6,34 +6,47 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Counts the healthy Pods of each budget, so that the eviction API knows how many it may spare. */
 final class DisruptionController {
     private final KubernetesClient client;
+    private final Watches watches;
     private final String namespace;
 
-    DisruptionController(KubernetesClient client, String namespace) {
+    DisruptionController(KubernetesClient client, Watches watches, String namespace) {
         this.client = client;
+        this.watches = watches;
         this.namespace = namespace;
     }
 
+    /** Counts by the watches first, and again by the API server before it writes. */
     void step() {
-        client.policy()
-                .v1()
-                .podDisruptionBudget()
-                .inNamespace(namespace)
-                .list()
-                .getItems()
-                .forEach(this::count);
+        for (PodDisruptionBudget watched : watches.all(PodDisruptionBudget.class, namespace)) {
+            if (recounted(watched, watches.all(Pod.class, namespace)).isPresent()) {
+                Optional.ofNullable(client.resource(watched).get())
+                        .flatMap(budget ->
+                                recounted(
+                                        budget,
+                                        client.pods().inNamespace(namespace).list().getItems()))
+                        .ifPresent(budget -> client.resource(budget).updateStatus());
+            }
+        }
     }
 
-    private void count(PodDisruptionBudget budget) {
+    /** The budget with the status that these Pods give it; empty if it has that status already. */
+    private static Optional<PodDisruptionBudget> recounted(
+            PodDisruptionBudget budget, List<Pod> all) {
+        Map<String, String> selector = budget.getSpec().getSelector().getMatchLabels();
         List<Pod> pods =
-                client.pods()
-                        .inNamespace(namespace)
-                        .withLabelSelector(budget.getSpec().getSelector())
-                        .list()
-                        .getItems();
+                all.stream()
+                        .filter(pod ->
+                                pod.getMetadata()
+                                        .getLabels()
+                                        .entrySet()
+                                        .containsAll(selector.entrySet()))
+                        .toList();
         int healthy = (int) pods.stream().filter(DisruptionController::isHealthy).count();
         int wanted = budget.getSpec().getMinAvailable().getIntVal();
         int allowed = Math.max(0, healthy - wanted);
@@ -46,19 +59,18 @@ final class DisruptionController {
                         && known.getCurrentHealthy() == healthy
                         && known.getDisruptionsAllowed() == allowed
                         && (known.getDisruptedPods() == null || known.getDisruptedPods().isEmpty());
-        if (!same) {
-            client.resource(
-                            new PodDisruptionBudgetBuilder(budget)
-                                    .withNewStatus()
-                                    .withObservedGeneration(budget.getMetadata().getGeneration())
-                                    .withExpectedPods(pods.size())
-                                    .withDesiredHealthy(wanted)
-                                    .withCurrentHealthy(healthy)
-                                    .withDisruptionsAllowed(allowed)
-                                    .endStatus()
-                                    .build())
-                    .updateStatus();
-        }
+        return same
+                ? Optional.empty()
+                : Optional.of(
+                        new PodDisruptionBudgetBuilder(budget)
+                                .withNewStatus()
+                                .withObservedGeneration(budget.getMetadata().getGeneration())
+                                .withExpectedPods(pods.size())
+                                .withDesiredHealthy(wanted)
+                                .withCurrentHealthy(healthy)
+                                .withDisruptionsAllowed(allowed)
+                                .endStatus()
+                                .build());
     }
 
     private static boolean isHealthy(Pod pod) {

@@ -20,48 +20,74 @@ import java.util.stream.Stream;
  */
 final class GarbageCollector {
     private final KubernetesClient client;
+    private final Watches watches;
     private final String namespace;
 
-    GarbageCollector(KubernetesClient client, String namespace) {
+    GarbageCollector(KubernetesClient client, Watches watches, String namespace) {
         this.client = client;
+        this.watches = watches;
         this.namespace = namespace;
     }
 
-    /** Objects first, then owners: an owner that is made in between must not be missed. */
     void step() {
-        claimVolumes();
-        List<HasMetadata> objects =
+        watches.all(StatefulSet.class, namespace).forEach(this::claimVolume);
+        Set<String> watchedOwners =
+                uids(
+                        Stream.of(
+                                        watches.networks(namespace),
+                                        watches.all(StatefulSet.class, namespace),
+                                        watches.all(Service.class, namespace))
+                                .flatMap(List::stream));
+        // Objects first, then owners: an owner that is created in between must not be missed.
+        List<HasMetadata> suspects =
                 ClusterView.KINDS.stream()
-                        .<HasMetadata>flatMap(kind -> all(kind).stream())
+                        .<HasMetadata>flatMap(kind -> watches.all(kind, namespace).stream())
+                        .filter(object -> isOrphan(object, watchedOwners))
+                        .flatMap(object -> Stream.ofNullable(client.resource(object).get()))
                         .toList();
-        Set<String> owners =
-                Stream.of(TimeNetwork.class, StatefulSet.class, Service.class)
-                        .flatMap(kind -> all(kind).stream())
-                        .map(owner -> owner.getMetadata().getUid())
-                        .collect(Collectors.toUnmodifiableSet());
-        objects.stream().filter(object -> isOrphan(object, owners)).forEach(this::delete);
+        if (!suspects.isEmpty()) {
+            Set<String> owners = owners();
+            suspects.stream().filter(object -> isOrphan(object, owners)).forEach(this::delete);
+        }
     }
 
-    /** As the StatefulSet controller does with {@code whenDeleted: Delete}. */
-    private void claimVolumes() {
-        for (StatefulSet set : all(StatefulSet.class)) {
-            boolean delete =
-                    "Delete"
-                            .equals(
-                                    set.getSpec()
-                                            .getPersistentVolumeClaimRetentionPolicy()
-                                            .getWhenDeleted());
-            PersistentVolumeClaim claim =
-                    client.persistentVolumeClaims()
-                            .inNamespace(namespace)
-                            .withName("data-" + set.getMetadata().getName() + "-0")
-                            .get();
-            if (claim != null && delete != !claim.getMetadata().getOwnerReferences().isEmpty()) {
-                claim.getMetadata()
-                        .setOwnerReferences(delete ? List.of(ownerReference(set)) : List.of());
-                client.resource(claim).update();
-            }
+    private Set<String> owners() {
+        return uids(
+                Stream.of(TimeNetwork.class, StatefulSet.class, Service.class)
+                        .flatMap(kind -> all(kind).stream()));
+    }
+
+    private static Set<String> uids(Stream<? extends HasMetadata> objects) {
+        return objects.map(object -> object.getMetadata().getUid())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** As the StatefulSet controller does when {@code whenDeleted} changes. */
+    private void claimVolume(StatefulSet watched) {
+        String name = "data-" + watched.getMetadata().getName() + "-0";
+        if (watches.find(PersistentVolumeClaim.class, namespace, name)
+                .filter(claim -> isMisowned(claim, watched))
+                .isEmpty()) {
+            return;
         }
+        StatefulSet set = client.resource(watched).get();
+        PersistentVolumeClaim claim =
+                client.persistentVolumeClaims().inNamespace(namespace).withName(name).get();
+        if (set != null && claim != null && isMisowned(claim, set)) {
+            claim.getMetadata().setOwnerReferences(ownersOfClaim(set));
+            client.resource(claim).update();
+        }
+    }
+
+    private static boolean isMisowned(PersistentVolumeClaim claim, StatefulSet set) {
+        return claim.getMetadata().getOwnerReferences().isEmpty() != ownersOfClaim(set).isEmpty();
+    }
+
+    /** The set itself with {@code whenDeleted: Delete}, else none. */
+    static List<OwnerReference> ownersOfClaim(StatefulSet set) {
+        String whenDeleted =
+                set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted();
+        return "Delete".equals(whenDeleted) ? List.of(ownerReference(set)) : List.of();
     }
 
     private static OwnerReference ownerReference(StatefulSet set) {

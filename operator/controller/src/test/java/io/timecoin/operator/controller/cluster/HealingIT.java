@@ -29,36 +29,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class HealingIT {
-    @Test
-    void aDeletedServiceAndBudgetComeBack(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
+    @Nested
+    @SharedSetUp
+    class OnOneNetwork {
+        @AutoClose private TestCluster cluster;
+
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = TestCluster.installed(server);
+            // For the first test: the network must come up although reconciles fail.
+            cluster.nodes.failNext(3);
             cluster.bootstrap();
-
-            cluster.client
-                    .resource(cluster.find(Service.class, "testnet-rpc").orElseThrow())
-                    .delete();
-            cluster.client
-                    .resource(cluster.find(PodDisruptionBudget.class, "testnet").orElseThrow())
-                    .delete();
-
-            cluster.awaitTrue(
-                    "there again",
-                    () ->
-                            cluster.find(Service.class, "testnet-rpc").isPresent()
-                                    && cluster.find(PodDisruptionBudget.class, "testnet")
-                                            .isPresent());
         }
-    }
 
-    @Test
-    void settingsAndRevisionsAreRepairedWithoutARestart(ApiServer.Running server) {
-        try (TestCluster cluster = TestCluster.installed(server)) {
-            cluster.bootstrap();
+        @Test
+        @Order(1)
+        void aPassThatFailsIsTriedAgain() {
+            assertThat(cluster.failures()).isPositive();
+        }
+
+        @Test
+        @Order(2)
+        void settingsAndRevisionsAreRepairedWithoutARestart() {
             List<String> pods = cluster.podIds();
             ConfigMap settings =
                     cluster.all(ConfigMap.class).stream()
@@ -108,13 +112,134 @@ class HealingIT {
                     .contains("testnet-gold-0-key");
             assertThat(cluster.podIds()).isEqualTo(pods);
         }
-    }
 
-    @Test
-    void lostVolumesAndKeysAreReportedAndTheNetworkIsStillObserved(ApiServer.Running server) {
-        try (TestCluster cluster = TestCluster.installed(server)) {
-            cluster.bootstrap();
+        @Test
+        @Order(3)
+        void aDeletedServiceAndBudgetComeBack() {
+            cluster.client
+                    .resource(cluster.find(Service.class, "testnet-rpc").orElseThrow())
+                    .delete();
+            cluster.client
+                    .resource(cluster.find(PodDisruptionBudget.class, "testnet").orElseThrow())
+                    .delete();
 
+            cluster.awaitTrue(
+                    "there again",
+                    () ->
+                            cluster.find(Service.class, "testnet-rpc").isPresent()
+                                    && cluster.find(PodDisruptionBudget.class, "testnet")
+                                            .isPresent());
+        }
+
+        @Test
+        @Order(4)
+        void keysFromElsewhereForRegisteredMasternodesAreAnIncidentUntilTheSpecIsSetBack() {
+            List<String> pods = cluster.podIds();
+
+            cluster.apply(
+                    TestCluster.YAML.replace(
+                            "{name: free, tier: Free}",
+                            "{name: free, tier: Free, keySecretRef: {name: other-keys}}"),
+                    Behaviour.GOOD);
+
+            assertThat(cluster.awaitCondition("Degraded", "KeySourceChanged").getMessage())
+                    .contains(
+                            "pool free asks for keys from elsewhere (Secret other-keys)",
+                            "free-0 is registered with the key that it has (generated)",
+                            "set keySecretRef of the pool back");
+            assertThat(cluster.podIds()).isEqualTo(pods);
+
+            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
+            cluster.await("running", status -> status.phase() == Phase.RUNNING);
+            assertThat(cluster.podIds()).isEqualTo(pods);
+        }
+
+        @Test
+        @Order(5)
+        void aDeletedPodComesBackAtItsRevisionAndTheNetworkIsWellAgain() {
+            Pod pod = cluster.find(Pod.class, "testnet-gold-0-0").orElseThrow();
+
+            cluster.client.resource(pod).withGracePeriod(0).delete();
+
+            cluster.awaitTrue(
+                    "another Pod",
+                    () ->
+                            cluster.find(Pod.class, "testnet-gold-0-0")
+                                    .filter(now ->
+                                            !now.getMetadata()
+                                                    .getUid()
+                                                    .equals(pod.getMetadata().getUid()))
+                                    .isPresent());
+            cluster.await("running", status -> status.phase() == Phase.RUNNING);
+        }
+
+        @Test
+        @Order(6)
+        void aFieldThatSomebodyChangedIsSetBack() {
+            Service service = cluster.find(Service.class, "testnet-p2p").orElseThrow();
+            StatefulSet set = cluster.find(StatefulSet.class, "testnet-gold-0").orElseThrow();
+
+            cluster.client
+                    .resource(
+                            new ServiceBuilder(service)
+                                    .editSpec()
+                                    .withPublishNotReadyAddresses(false)
+                                    .endSpec()
+                                    .build())
+                    .update();
+            cluster.client
+                    .resource(
+                            new StatefulSetBuilder(set)
+                                    .editSpec()
+                                    .withReplicas(0)
+                                    .endSpec()
+                                    .build())
+                    .update();
+
+            cluster.awaitTrue(
+                    "as before",
+                    () ->
+                            Boolean.TRUE.equals(
+                                            cluster.find(Service.class, "testnet-p2p")
+                                                    .orElseThrow()
+                                                    .getSpec()
+                                                    .getPublishNotReadyAddresses())
+                                    && cluster.find(StatefulSet.class, "testnet-gold-0")
+                                                    .orElseThrow()
+                                                    .getSpec()
+                                                    .getReplicas()
+                                            == 1);
+        }
+
+        @Test
+        @Order(7)
+        void theDeletedSecretOfARegisteredMasternodeIsAnIncidentUntilItIsRestored() {
+            Secret secret = cluster.find(Secret.class, "testnet-gold-0-key").orElseThrow();
+            cluster.client.resource(secret).delete();
+
+            Condition degraded = cluster.awaitCondition("Degraded", "KeySecretMissing");
+            cluster.apply(TestCluster.YAML.replace(":1.0.0", ":1.1.0"), Behaviour.GOOD);
+
+            assertThat(degraded.getMessage())
+                    .contains("testnet-gold-0-key", "restore the Secret from a backup");
+            assertThat(cluster.find(Secret.class, "testnet-gold-0-key")).isEmpty();
+            assertThat(cluster.all(StatefulSet.class)).hasSize(4);
+
+            cluster.client
+                    .resource(
+                            new SecretBuilder(secret)
+                                    .editMetadata()
+                                    .withResourceVersion(null)
+                                    .withUid(null)
+                                    .endMetadata()
+                                    .build())
+                    .create();
+            cluster.await("upgraded", status -> "1.1.0".equals(status.version()));
+        }
+
+        @Test
+        @Order(8)
+        void lostVolumesAndKeysAreReportedAndTheNetworkIsStillObserved() {
             cluster.remove(cluster.find(Secret.class, "testnet-funding").orElseThrow());
             cluster.remove(
                     cluster.find(PersistentVolumeClaim.class, "data-testnet-free-0-0")
@@ -171,122 +296,6 @@ class HealingIT {
     }
 
     @Test
-    void aFieldThatSomebodyChangedIsSetBack(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            Service service = cluster.find(Service.class, "testnet-p2p").orElseThrow();
-            StatefulSet set = cluster.find(StatefulSet.class, "testnet-gold-0").orElseThrow();
-
-            cluster.client
-                    .resource(
-                            new ServiceBuilder(service)
-                                    .editSpec()
-                                    .withPublishNotReadyAddresses(false)
-                                    .endSpec()
-                                    .build())
-                    .update();
-            cluster.client
-                    .resource(
-                            new StatefulSetBuilder(set)
-                                    .editSpec()
-                                    .withReplicas(0)
-                                    .endSpec()
-                                    .build())
-                    .update();
-
-            cluster.awaitTrue(
-                    "as before",
-                    () ->
-                            Boolean.TRUE.equals(
-                                            cluster.find(Service.class, "testnet-p2p")
-                                                    .orElseThrow()
-                                                    .getSpec()
-                                                    .getPublishNotReadyAddresses())
-                                    && cluster.find(StatefulSet.class, "testnet-gold-0")
-                                                    .orElseThrow()
-                                                    .getSpec()
-                                                    .getReplicas()
-                                            == 1);
-        }
-    }
-
-    @Test
-    void aDeletedPodComesBackAtItsRevisionAndTheNetworkIsWellAgain(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            Pod pod = cluster.find(Pod.class, "testnet-gold-0-0").orElseThrow();
-
-            cluster.client.resource(pod).withGracePeriod(0).delete();
-
-            cluster.awaitTrue(
-                    "another Pod",
-                    () ->
-                            cluster.find(Pod.class, "testnet-gold-0-0")
-                                    .filter(now ->
-                                            !now.getMetadata()
-                                                    .getUid()
-                                                    .equals(pod.getMetadata().getUid()))
-                                    .isPresent());
-            cluster.await("running", status -> status.phase() == Phase.RUNNING);
-        }
-    }
-
-    @Test
-    void theDeletedSecretOfARegisteredMasternodeIsAnIncidentUntilItIsRestored(
-            ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            Secret secret = cluster.find(Secret.class, "testnet-gold-0-key").orElseThrow();
-            cluster.client.resource(secret).delete();
-
-            Condition degraded = cluster.awaitCondition("Degraded", "KeySecretMissing");
-            cluster.apply(TestCluster.YAML.replace(":1.0.0", ":1.1.0"), Behaviour.GOOD);
-
-            assertThat(degraded.getMessage())
-                    .contains("testnet-gold-0-key", "restore the Secret from a backup");
-            assertThat(cluster.find(Secret.class, "testnet-gold-0-key")).isEmpty();
-            assertThat(cluster.all(StatefulSet.class)).hasSize(4);
-
-            cluster.client
-                    .resource(
-                            new SecretBuilder(secret)
-                                    .editMetadata()
-                                    .withResourceVersion(null)
-                                    .withUid(null)
-                                    .endMetadata()
-                                    .build())
-                    .create();
-            cluster.await("upgraded", status -> "1.1.0".equals(status.version()));
-        }
-    }
-
-    @Test
-    void keysFromElsewhereForRegisteredMasternodesAreAnIncidentUntilTheSpecIsSetBack(
-            ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            List<String> pods = cluster.podIds();
-
-            cluster.apply(
-                    TestCluster.YAML.replace(
-                            "{name: free, tier: Free}",
-                            "{name: free, tier: Free, keySecretRef: {name: other-keys}}"),
-                    Behaviour.GOOD);
-
-            assertThat(cluster.awaitCondition("Degraded", "KeySourceChanged").getMessage())
-                    .contains(
-                            "pool free asks for keys from elsewhere (Secret other-keys)",
-                            "free-0 is registered with the key that it has (generated)",
-                            "set keySecretRef of the pool back");
-            assertThat(cluster.podIds()).isEqualTo(pods);
-
-            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
-            cluster.await("running", status -> status.phase() == Phase.RUNNING);
-            assertThat(cluster.podIds()).isEqualTo(pods);
-        }
-    }
-
-    @Test
     void anObjectOfSomebodyElseIsNeverTakenOver(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             ConfigMap stranger =
@@ -323,17 +332,6 @@ class HealingIT {
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
             cluster.await("running", TestCluster::isComplete);
-        }
-    }
-
-    @Test
-    void aPassThatFailsIsTriedAgain(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.nodes.failNext(3);
-
-            cluster.bootstrap();
-
-            assertThat(cluster.failures()).isPositive();
         }
     }
 }

@@ -16,104 +16,108 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A network of a cluster that sleeps, and goes on with its chain. */
 @ExtendWith(ApiServer.class)
+@SharedSetUp
 class HibernationIT {
     private static final String ASLEEP =
             TestCluster.YAML.replace("spec:\n", "spec:\n  hibernated: true\n");
 
+    @AutoClose private TestCluster cluster;
+
+    @BeforeAll
+    void bootstrap(ApiServer.Running server) {
+        cluster = new TestCluster(server);
+        cluster.bootstrap();
+    }
+
     @Test
-    void nothingIsLeftOfItButPodsAndItWakesWithItsChain(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            Set<String> before = stored(cluster);
+    @Order(1)
+    void nothingIsLeftOfItButPodsAndItWakesWithItsChain() {
+        Set<String> before = stored(cluster);
 
-            cluster.apply(ASLEEP, Behaviour.GOOD);
-            cluster.await("asleep", status -> status.phase() == Phase.HIBERNATED);
+        cluster.apply(ASLEEP, Behaviour.GOOD);
+        cluster.await("asleep", status -> status.phase() == Phase.HIBERNATED);
 
-            assertThat(cluster.all(Pod.class)).isEmpty();
-            assertThat(stored(cluster)).isEqualTo(before);
-            assertThat(cluster.all(PodDisruptionBudget.class))
-                    .extracting(budget -> budget.getSpec().getMinAvailable())
-                    .containsExactly(new IntOrString(0));
+        assertThat(cluster.all(Pod.class)).isEmpty();
+        assertThat(stored(cluster)).isEqualTo(before);
+        assertThat(cluster.all(PodDisruptionBudget.class))
+                .extracting(budget -> budget.getSpec().getMinAvailable())
+                .containsExactly(new IntOrString(0));
 
-            long height = cluster.nodes.height();
-            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
-            cluster.await("awake", status -> status.phase() == Phase.RUNNING);
+        long height = cluster.nodes.height();
+        cluster.apply(TestCluster.YAML, Behaviour.GOOD);
+        cluster.await("awake", status -> status.phase() == Phase.RUNNING);
 
-            assertThat(cluster.nodes.height()).isGreaterThan(height);
-            assertThat(cluster.status().history()).hasSize(1);
-            cluster.awaitTrue(
-                    "told",
-                    () -> cluster.eventReasons().containsAll(List.of("Hibernated", "Awake")));
-        }
+        assertThat(cluster.nodes.height()).isGreaterThan(height);
+        assertThat(cluster.status().history()).hasSize(1);
+        cluster.awaitTrue(
+                "told", () -> cluster.eventReasons().containsAll(List.of("Hibernated", "Awake")));
+    }
+
+    @Test
+    @Order(2)
+    void aMasternodeThatSleepsIsRepairedByAJob() {
+        String hibernate = "spec:\n  hibernate: [gold-0]\n";
+
+        cluster.apply(asking(TestCluster.YAML, "gold-0 verify"), Behaviour.GOOD);
+        assertThat(awaitRepair(cluster, RepairStep.WAITING))
+                .isEqualTo("gold-0 to hibernate: add it to spec.hibernate");
+
+        cluster.apply(
+                asking(TestCluster.YAML.replace("spec:\n", hibernate), "gold-0 verify"),
+                Behaviour.GOOD);
+        awaitRepair(cluster, RepairStep.RUNNING);
+        Job job = cluster.find(Job.class, "testnet-repair").orElseThrow();
+        assertThat(cluster.find(Pod.class, "testnet-gold-0-0")).isEmpty();
+        assertThat(job.getSpec().getTemplate().getSpec().getContainers())
+                .singleElement()
+                .extracting(Container::getArgs)
+                .isEqualTo(List.of("verify", "--config", "/etc/time/node.yaml"));
+        assertThat(job.getSpec().getTemplate().getSpec().getVolumes())
+                .filteredOn(volume -> volume.getPersistentVolumeClaim() != null)
+                .extracting(volume -> volume.getPersistentVolumeClaim().getClaimName())
+                .containsExactly("data-testnet-gold-0-0");
+
+        cluster.apply(asking(TestCluster.YAML, "gold-0 verify"), Behaviour.GOOD);
+        cluster.await("wanted awake", status -> status.hibernated().isEmpty());
+        assertThat(cluster.find(StatefulSet.class, "testnet-gold-0").orElseThrow())
+                .extracting(set -> set.getSpec().getReplicas())
+                .isEqualTo(0);
+
+        cluster.succeed(job);
+        awaitRepair(cluster, RepairStep.SUCCEEDED);
+        cluster.awaitTrue(
+                "up again", () -> cluster.find(Pod.class, "testnet-gold-0-0").isPresent());
+
+        cluster.apply(TestCluster.YAML, Behaviour.GOOD);
+        cluster.awaitTrue("taken away", () -> cluster.find(Job.class, "testnet-repair").isEmpty());
     }
 
     /** Nobody plays the kubelet here, so they stay with the time that they were given. */
     @Test
-    void noMasternodeWaitsForAnother(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            cluster.stopControllers();
+    @Order(3)
+    void noMasternodeWaitsForAnother() {
+        cluster.stopControllers();
 
-            cluster.apply(ASLEEP, Behaviour.GOOD);
+        cluster.apply(ASLEEP, Behaviour.GOOD);
 
-            cluster.awaitTrue(
-                    "scaled to nothing",
-                    () ->
-                            cluster.all(StatefulSet.class).stream()
-                                    .allMatch(set -> set.getSpec().getReplicas() == 0));
-            assertThat(cluster.all(Pod.class))
-                    .hasSize(4)
-                    .extracting(pod -> pod.getMetadata().getDeletionGracePeriodSeconds())
-                    .containsOnly(10L);
-            assertThat(cluster.status().phase()).isEqualTo(Phase.HIBERNATING);
-        }
-    }
-
-    @Test
-    void aMasternodeThatSleepsIsRepairedByAJob(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            String hibernate = "spec:\n  hibernate: [gold-0]\n";
-
-            cluster.apply(asking(TestCluster.YAML, "gold-0 verify"), Behaviour.GOOD);
-            assertThat(awaitRepair(cluster, RepairStep.WAITING))
-                    .isEqualTo("gold-0 to hibernate: add it to spec.hibernate");
-
-            cluster.apply(
-                    asking(TestCluster.YAML.replace("spec:\n", hibernate), "gold-0 verify"),
-                    Behaviour.GOOD);
-            awaitRepair(cluster, RepairStep.RUNNING);
-            Job job = cluster.find(Job.class, "testnet-repair").orElseThrow();
-            assertThat(cluster.find(Pod.class, "testnet-gold-0-0")).isEmpty();
-            assertThat(job.getSpec().getTemplate().getSpec().getContainers())
-                    .singleElement()
-                    .extracting(Container::getArgs)
-                    .isEqualTo(List.of("verify", "--config", "/etc/time/node.yaml"));
-            assertThat(job.getSpec().getTemplate().getSpec().getVolumes())
-                    .filteredOn(volume -> volume.getPersistentVolumeClaim() != null)
-                    .extracting(volume -> volume.getPersistentVolumeClaim().getClaimName())
-                    .containsExactly("data-testnet-gold-0-0");
-
-            cluster.apply(asking(TestCluster.YAML, "gold-0 verify"), Behaviour.GOOD);
-            cluster.await("wanted awake", status -> status.hibernated().isEmpty());
-            assertThat(cluster.find(StatefulSet.class, "testnet-gold-0").orElseThrow())
-                    .extracting(set -> set.getSpec().getReplicas())
-                    .isEqualTo(0);
-
-            cluster.succeed(job);
-            awaitRepair(cluster, RepairStep.SUCCEEDED);
-            cluster.awaitTrue(
-                    "up again", () -> cluster.find(Pod.class, "testnet-gold-0-0").isPresent());
-
-            cluster.apply(TestCluster.YAML, Behaviour.GOOD);
-            cluster.awaitTrue(
-                    "taken away", () -> cluster.find(Job.class, "testnet-repair").isEmpty());
-        }
+        cluster.awaitTrue(
+                "scaled to nothing",
+                () ->
+                        cluster.all(StatefulSet.class).stream()
+                                .allMatch(set -> set.getSpec().getReplicas() == 0));
+        assertThat(cluster.all(Pod.class))
+                .hasSize(4)
+                .extracting(pod -> pod.getMetadata().getDeletionGracePeriodSeconds())
+                .containsOnly(10L);
+        assertThat(cluster.status().phase()).isEqualTo(Phase.HIBERNATING);
     }
 
     private static String asking(String yaml, String request) {

@@ -17,23 +17,64 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code kubectl apply -k manifests/operator}, and the operator under the rights that this gives. */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class InstallIT {
     private static final Path MANIFESTS = Path.of("../../manifests");
 
-    @BeforeEach
-    void install(ApiServer.Running server) {
-        String printed =
-                server.kubectl(
-                        "apply", "--server-side", "-k", MANIFESTS.resolve("operator").toString());
-        assertThat(printed).contains("deployment.apps/time-operator serverside-applied");
+    @BeforeAll
+    static void install(ApiServer.Running server) {
+        assertThat(server.install()).contains("deployment.apps/time-operator serverside-applied");
+    }
+
+    @Nested
+    @SharedSetUp
+    class OnOneNetwork {
+        @AutoClose private TestCluster cluster;
+
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = TestCluster.installed(server, ScalingIT.FOUR);
+            cluster.bootstrap(ScalingIT.FOUR);
+        }
+
+        @Test
+        @Order(1)
+        void theRightsOfTheServiceAccountAreEnoughForAMasternodeToJoinAndLeave() {
+            ScalingIT.scaleGold(cluster, 3);
+            ScalingIT.awaitMembers(cluster, 5);
+            ScalingIT.scaleGold(cluster, 2);
+
+            ScalingIT.awaitMembers(cluster, 4);
+            cluster.awaitTrue("four Pods", () -> cluster.podIds().size() == 4);
+        }
+
+        @Test
+        @Order(2)
+        void theRightsOfTheServiceAccountAreEnoughForALifeOfANetwork() {
+            cluster.apply(ScalingIT.FOUR.replace(":1.0.0", ":1.1.0"), Behaviour.GOOD);
+            cluster.await("upgraded", status -> "1.1.0".equals(status.version()));
+            cluster.apply(
+                    ScalingIT.FOUR
+                            .replace(":1.0.0", ":1.1.0")
+                            .replace("rollout:", "networkPolicy: {enabled: false}\n  rollout:"),
+                    Behaviour.GOOD);
+
+            cluster.awaitTrue("without a policy", cluster::hasNoNetworkPolicy);
+            assertThat(cluster.status().phase()).isEqualTo(Phase.RUNNING);
+        }
     }
 
     @Test
@@ -48,54 +89,14 @@ class InstallIT {
                         MANIFESTS.resolve("operator").toString());
 
         assertThat(printed).doesNotContain("Warning", "error");
-        try (TestCluster cluster = new TestCluster(server)) {
-            Deployment deployment =
-                    cluster.client
-                            .apps()
-                            .deployments()
-                            .inNamespace("time-system")
-                            .withName("time-operator")
-                            .get();
-            assertThat(deployment.getSpec().getReplicas()).isEqualTo(2);
-        }
-    }
-
-    @Test
-    void theRightsOfTheServiceAccountAreEnoughForALifeOfANetwork(ApiServer.Running server) {
-        try (TestCluster cluster =
-                new TestCluster(
-                        server,
-                        TestCluster.YAML,
-                        _ -> server.clientOf("time-system", "time-operator"))) {
-            cluster.bootstrap();
-            cluster.apply(TestCluster.YAML.replace(":1.0.0", ":1.1.0"), Behaviour.GOOD);
-            cluster.await("upgraded", status -> "1.1.0".equals(status.version()));
-            cluster.apply(
-                    TestCluster.YAML
-                            .replace(":1.0.0", ":1.1.0")
-                            .replace("rollout:", "networkPolicy: {enabled: false}\n  rollout:"),
-                    Behaviour.GOOD);
-
-            cluster.awaitTrue("without a policy", cluster::hasNoNetworkPolicy);
-            assertThat(cluster.status().phase()).isEqualTo(Phase.RUNNING);
-        }
-    }
-
-    @Test
-    void theyAreEnoughForAMasternodeToJoinAndLeave(ApiServer.Running server) {
-        String four = ScalingIT.FOUR;
-        try (TestCluster cluster =
-                new TestCluster(
-                        server, four, _ -> server.clientOf("time-system", "time-operator"))) {
-            cluster.bootstrap(four);
-
-            ScalingIT.scaleGold(cluster, 3);
-            ScalingIT.awaitMembers(cluster, 5);
-            ScalingIT.scaleGold(cluster, 2);
-
-            ScalingIT.awaitMembers(cluster, 4);
-            cluster.awaitTrue("four Pods", () -> cluster.podIds().size() == 4);
-        }
+        Deployment deployment =
+                server.admin()
+                        .apps()
+                        .deployments()
+                        .inNamespace("time-system")
+                        .withName("time-operator")
+                        .get();
+        assertThat(deployment.getSpec().getReplicas()).isEqualTo(2);
     }
 
     @Test
@@ -187,6 +188,8 @@ class InstallIT {
     void everyExampleOfANetworkIsAcceptedAndItsObjectsToo(
             String example, ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
+            // The examples have masternodes that the scripted nodes do not know.
+            cluster.stopControllers();
             String printed =
                     server.kubectl(
                             "apply",

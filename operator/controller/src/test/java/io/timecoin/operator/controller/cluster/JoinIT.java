@@ -47,7 +47,7 @@ class JoinIT {
                   - {name: watch, tier: None}
                   rollout:
                     progressDeadline: 1m
-                    gates: {interval: 200ms, samples: 2, handshakes: {stableFor: 500ms}, blocks: {minAdvance: 1}}
+                    gates: {interval: 500ms, samples: 2, handshakes: {stableFor: 500ms}, blocks: {minAdvance: 1}}
                 """
                         .formatted(genesis.hash(), "5f2b".repeat(16));
         ScriptedNodes nodes = new ScriptedNodes(Duration.ofSeconds(1));

@@ -17,70 +17,67 @@ import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.controller.resources.FundingSecret;
 import io.timecoin.operator.platform.MasternodeKey;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(ApiServer.class)
+@SharedSetUp
 class LifecycleIT {
-    @Test
-    void anAppliedNetworkComesUpAndRuns(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
+    @AutoClose private TestCluster cluster;
 
-            TimeNetworkStatus status = cluster.status();
-            assertThat(status.phase()).isEqualTo(Phase.RUNNING);
-            assertThat(status.version()).isEqualTo("1.0.0");
-            assertThat(status.masternodes()).extracting(MasternodeCounts::summary).isEqualTo("4/4");
-            assertThat(status.connections()).extracting(ConnectionCounts::summary).isEqualTo("6/6");
-            assertThat(cluster.all(StatefulSet.class))
-                    .extracting(set -> set.getMetadata().getName())
-                    .containsExactlyInAnyOrder(
-                            "testnet-gold-0",
-                            "testnet-gold-1",
-                            "testnet-silver-0",
-                            "testnet-free-0");
-            assertThat(cluster.all(Pod.class)).hasSize(4);
-            cluster.awaitEvents("RolloutStarted", "RolloutComplete");
-        }
+    @BeforeAll
+    void bootstrap(ApiServer.Running server) {
+        cluster = new TestCluster(server);
+        cluster.bootstrap();
     }
 
     @Test
-    void theGenesisNamesTheKeysOfTheSecrets(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-
-            ConfigMap stored = cluster.find(ConfigMap.class, "testnet-genesis").orElseThrow();
-            Genesis genesis =
-                    Genesis.parse(stored.getData().getOrDefault(ConfigMaps.GENESIS_FILE, ""));
-            assertThat(genesis.members()).hasSize(4);
-            assertThat(cluster.all(Secret.class)).hasSize(6);
-            MasternodeKey funding =
-                    FundingSecret.key(cluster.find(Secret.class, "testnet-funding").orElseThrow());
-            assertThat(genesis.allocations())
-                    .extracting(Genesis.Allocation::address)
-                    .containsOnly(Address.of(funding.publicKey(), NetworkType.TESTNET).toString());
-        }
+    @Order(1)
+    void anAppliedNetworkComesUpAndRuns() {
+        TimeNetworkStatus status = cluster.status();
+        assertThat(status.phase()).isEqualTo(Phase.RUNNING);
+        assertThat(status.version()).isEqualTo("1.0.0");
+        assertThat(status.masternodes()).extracting(MasternodeCounts::summary).isEqualTo("4/4");
+        assertThat(status.connections()).extracting(ConnectionCounts::summary).isEqualTo("6/6");
+        assertThat(cluster.all(StatefulSet.class))
+                .extracting(set -> set.getMetadata().getName())
+                .containsExactlyInAnyOrder(
+                        "testnet-gold-0", "testnet-gold-1", "testnet-silver-0", "testnet-free-0");
+        assertThat(cluster.all(Pod.class)).hasSize(4);
+        cluster.awaitEvents("RolloutStarted", "RolloutComplete");
     }
 
     @Test
-    void nothingIsWrittenWhileNothingChanges(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            Map<String, String> before = cluster.versions();
-            long height = cluster.nodes.height();
-
-            cluster.awaitTrue("5 blocks later", () -> cluster.nodes.height() >= height + 5);
-
-            assertThat(cluster.versions()).isEqualTo(before);
-        }
+    @Order(2)
+    void theGenesisNamesTheKeysOfTheSecrets() {
+        ConfigMap stored = cluster.find(ConfigMap.class, "testnet-genesis").orElseThrow();
+        Genesis genesis = Genesis.parse(stored.getData().getOrDefault(ConfigMaps.GENESIS_FILE, ""));
+        assertThat(genesis.members()).hasSize(4);
+        assertThat(cluster.all(Secret.class)).hasSize(6);
+        MasternodeKey funding =
+                FundingSecret.key(cluster.find(Secret.class, "testnet-funding").orElseThrow());
+        assertThat(genesis.allocations())
+                .extracting(Genesis.Allocation::address)
+                .containsOnly(Address.of(funding.publicKey(), NetworkType.TESTNET).toString());
     }
 
     @Test
-    void everythingButTheNetworkIsOwnedByIt(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
+    @Order(3)
+    void everythingButTheNetworkIsOwnedByIt() {
+        assertThat(cluster.ownersOfAll()).containsOnly("TimeNetwork", "StatefulSet");
+    }
 
-            assertThat(cluster.ownersOfAll()).containsOnly("TimeNetwork", "StatefulSet");
-        }
+    @Test
+    @Order(4)
+    void nothingIsWrittenWhileNothingChanges() {
+        Map<String, String> before = cluster.versions();
+        long height = cluster.nodes.height();
+
+        cluster.awaitTrue("5 blocks later", () -> cluster.nodes.height() >= height + 5);
+
+        assertThat(cluster.versions()).isEqualTo(before);
     }
 }

@@ -29,14 +29,28 @@ final class OperatorProcess implements AutoCloseable {
     private final Process process;
     private final HttpClient http = HttpClient.newHttpClient();
 
+    /** Watches every namespace, so it needs a server that no other test uses. */
     OperatorProcess(ApiServer.Running server) {
+        this(server, List.of("-Dquarkus.kubernetes-client.namespace=time-system"));
+    }
+
+    /** Watches one namespace and keeps its Lease there, so it can run beside other tests. */
+    OperatorProcess(ApiServer.Running server, String namespace) {
+        this(
+                server,
+                List.of(
+                        "-Dquarkus.kubernetes-client.namespace=" + namespace,
+                        "-Dquarkus.operator-sdk.controllers.timenetwork.namespaces=" + namespace));
+    }
+
+    private OperatorProcess(ApiServer.Running server, List<String> settings) {
         assertThat(JAR).as("the operator as Maven packages it").exists();
         try {
             Path kubeconfig = Files.createTempFile("kubeconfig", ".yaml");
             Files.writeString(kubeconfig, server.kubeconfig());
             output = Files.createTempFile("operator", ".log");
             ProcessBuilder builder =
-                    new ProcessBuilder(command())
+                    new ProcessBuilder(command(settings))
                             .redirectErrorStream(true)
                             .redirectOutput(output.toFile());
             builder.environment().put("KUBECONFIG", kubeconfig.toString());
@@ -47,17 +61,17 @@ final class OperatorProcess implements AutoCloseable {
     }
 
     /** With the flags of its image. */
-    private static List<String> command() throws IOException {
+    private static List<String> command(List<String> settings) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
         Files.readAllLines(FLAGS).stream()
                 .filter(line -> line.startsWith("-"))
                 .forEach(command::add);
+        command.addAll(settings);
         command.addAll(
                 List.of(
                         "-Dquarkus.http.host=127.0.0.1",
                         "-Dquarkus.http.port=0",
-                        "-Dquarkus.kubernetes-client.namespace=time-system",
                         "-jar",
                         JAR.toString()));
         return command;

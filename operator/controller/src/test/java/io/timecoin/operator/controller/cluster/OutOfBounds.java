@@ -20,6 +20,7 @@ import java.util.List;
  * @param path of the field as the API server names it, e.g. {@code spec.masternodes[0].replicas}
  */
 record OutOfBounds(String path, JsonNode value) {
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /** One value for each bound, pattern and enumeration of our own fields below spec. */
@@ -69,8 +70,7 @@ record OutOfBounds(String path, JsonNode value) {
         try {
             ObjectNode document = (ObjectNode) new YAMLMapper().readTree(yaml);
             set(document, List.of(path.split("\\.")));
-            return new KubernetesSerialization()
-                    .unmarshal(document.toString(), GenericKubernetesResource.class);
+            return SERIALIZATION.unmarshal(document.toString(), GenericKubernetesResource.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,13 +9,74 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** An API server that is away, slow or written to by others. */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class OutageIT {
     private static final String NEXT = TestCluster.YAML.replace(":1.0.0", ":1.1.0");
+
+    @Nested
+    @SharedSetUp
+    class WithRecordedRequests {
+        private final Requests requests = new Requests();
+        @AutoClose private TestCluster cluster;
+
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = new TestCluster(server, TestCluster.YAML, _ -> server.client(requests));
+            cluster.bootstrap();
+        }
+
+        @Test
+        @Order(1)
+        void nothingIsReadAndOnlyTheHeightWrittenWhileNothingChanges() {
+            cluster.awaitRest();
+            requests.forget();
+            long asked = cluster.nodes.asked();
+            long height = cluster.nodes.height();
+
+            cluster.awaitTrue("12 blocks later", () -> cluster.nodes.height() >= height + 12);
+
+            assertThat(requests.writes())
+                    .as("writes in 12 blocks")
+                    .allMatch(write -> write.endsWith("/timenetworks/testnet/status"))
+                    .hasSizeLessThan(3);
+            assertThat(requests.reads()).as("reads in 12 blocks").isEmpty();
+            assertThat((cluster.nodes.asked() - asked) / 4).as("looks in 12 blocks").isLessThan(5);
+        }
+
+        @Test
+        @Order(2)
+        void aStatusThatWasStoredMeanwhileMakesADecisionVoid() {
+            long missed = cluster.nodes.missedSlots();
+            cluster.apply(NEXT, Behaviour.GOOD);
+            cluster.await("rolling out", status -> status.phase() == Phase.ROLLING_OUT);
+            requests.forget();
+
+            requests.beforeNextStatusWrite(() -> touch(cluster));
+            cluster.awaitTrue(
+                    "a conflict",
+                    () ->
+                            requests.conflicts().stream()
+                                    .anyMatch(
+                                            path -> path.endsWith("/timenetworks/testnet/status")));
+
+            TimeNetworkStatus status =
+                    cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
+            assertThat(status.history().getFirst().waves()).isEqualTo(4);
+            assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
+            assertThat(cluster.failures()).isZero();
+        }
+    }
 
     @Test
     void anApiServerThatIsAwayInTheMiddleOfARolloutIsWaitedFor(ApiServer.Running server) {
@@ -49,53 +110,6 @@ class OutageIT {
             TimeNetworkStatus status =
                     cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
             assertThat(status.history().getFirst().waves()).isEqualTo(4);
-        }
-    }
-
-    @Test
-    void aStatusThatWasStoredMeanwhileMakesADecisionVoid(ApiServer.Running server) {
-        Requests requests = new Requests();
-        try (TestCluster cluster =
-                new TestCluster(server, TestCluster.YAML, _ -> server.client(requests))) {
-            cluster.bootstrap();
-            long missed = cluster.nodes.missedSlots();
-            cluster.apply(NEXT, Behaviour.GOOD);
-
-            cluster.awaitTrue(
-                    "a conflict",
-                    () -> {
-                        touch(cluster);
-                        return requests.conflicts().stream()
-                                .anyMatch(path -> path.endsWith("/timenetworks/testnet/status"));
-                    });
-
-            TimeNetworkStatus status =
-                    cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
-            assertThat(status.history().getFirst().waves()).isEqualTo(4);
-            assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
-            assertThat(cluster.failures()).isZero();
-        }
-    }
-
-    @Test
-    void nothingIsReadAndOnlyTheHeightWrittenWhileNothingChanges(ApiServer.Running server) {
-        Requests requests = new Requests();
-        try (TestCluster cluster =
-                new TestCluster(server, TestCluster.YAML, _ -> server.client(requests))) {
-            cluster.bootstrap();
-            cluster.await("told to the nodes", TestCluster::isFinalized);
-            requests.forget();
-            long asked = cluster.nodes.asked();
-            long height = cluster.nodes.height();
-
-            cluster.awaitTrue("12 blocks later", () -> cluster.nodes.height() >= height + 12);
-
-            assertThat(requests.writes())
-                    .as("writes in 12 blocks")
-                    .allMatch(write -> write.endsWith("/timenetworks/testnet/status"))
-                    .hasSizeLessThan(3);
-            assertThat(requests.reads()).as("reads in 12 blocks").isEmpty();
-            assertThat((cluster.nodes.asked() - asked) / 4).as("looks in 12 blocks").isLessThan(5);
         }
     }
 

@@ -10,9 +10,12 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Where masternodes run and how many there are. */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class PlacementIT {
     private static final String SIX =
             """
@@ -26,7 +29,7 @@ class PlacementIT {
               - {name: gold, tier: Gold, replicas: 6}
               rollout:
                 paused: false
-                gates: {interval: 200ms, samples: 2, handshakes: {stableFor: 500ms}, blocks: {minAdvance: 1}}
+                gates: {interval: 500ms, samples: 2, handshakes: {stableFor: 500ms}, blocks: {minAdvance: 1}}
             """;
 
     @Test

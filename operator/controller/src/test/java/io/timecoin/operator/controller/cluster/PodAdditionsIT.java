@@ -3,7 +3,6 @@ package io.timecoin.operator.controller.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,9 @@ class PodAdditionsIT {
     void theyComeInARolloutOfThatPool(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
-            createAccount(cluster);
+            cluster.client
+                    .resource(TestObjects.serviceAccount(cluster.namespace(), "reader"))
+                    .create();
             List<String> before = cluster.podIds();
 
             cluster.apply(TestCluster.YAML.replace(POOL, wrong()), Behaviour.GOOD);
@@ -55,17 +56,5 @@ class PodAdditionsIT {
         return cluster.find(Pod.class, "testnet-" + masternode + "-0")
                 .filter(pod -> pod.getSpec().getInitContainers().size() == 1)
                 .isPresent();
-    }
-
-    private static void createAccount(TestCluster cluster) {
-        cluster.client
-                .resource(
-                        new ServiceAccountBuilder()
-                                .withNewMetadata()
-                                .withName("reader")
-                                .withNamespace(cluster.namespace())
-                                .endMetadata()
-                                .build())
-                .create();
     }
 }

@@ -10,9 +10,12 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What a quota of the namespace forbids is told in the words of the API server, once, and goes on when it may. */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class RefusalIT {
     @Test
     void anObjectThatAQuotaForbidsIsToldUntilTheQuotaAllowsIt(ApiServer.Running server) {

@@ -1,19 +1,36 @@
 package io.timecoin.operator.controller.cluster;
 
 import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** What a client asked of the API server. */
 final class Requests implements Interceptor {
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final List<String> reads = new CopyOnWriteArrayList<>();
     private final List<String> conflicts = new CopyOnWriteArrayList<>();
+    private final AtomicReference<Optional<Runnable>> beforeStatusWrite =
+            new AtomicReference<>(Optional.empty());
+
+    /** Runs this once, after the client has decided on its next status and before it sends it. */
+    void beforeNextStatusWrite(Runnable action) {
+        beforeStatusWrite.set(Optional.of(action));
+    }
+
+    @Override
+    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+        if (!request.method().equals("GET") && request.uri().getPath().endsWith("/status")) {
+            beforeStatusWrite.getAndSet(Optional.empty()).ifPresent(Runnable::run);
+        }
+    }
 
     @Override
     public void after(

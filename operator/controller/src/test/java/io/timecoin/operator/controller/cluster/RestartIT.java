@@ -11,75 +11,80 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What people do that restarts masternodes, in waves, and those alone that it is about. */
 @ExtendWith(ApiServer.class)
+@SharedSetUp
 class RestartIT {
+    @AutoClose private TestCluster cluster;
+
+    @BeforeAll
+    void bootstrap(ApiServer.Running server) {
+        cluster = new TestCluster(server);
+        cluster.bootstrap();
+    }
+
     @Test
+    @Order(1)
+    void moreMemoryForOnePoolRestartsThatPoolAlone() {
+        Map<String, String> before = pods(cluster);
+        Instant first = startedAt(cluster.status());
+
+        cluster.apply(
+                TestCluster.YAML.replace(
+                        "{name: free, tier: Free}",
+                        "{name: free, tier: Free, resources: {limits: {memory: 1Gi}}}"),
+                Behaviour.GOOD);
+        TimeNetworkStatus status = awaitNext(cluster, first);
+
+        assertThat(status.history().getFirst().waves()).isEqualTo(1);
+        Map<String, String> after = pods(cluster);
+        assertThat(after.remove("free-0")).isNotEqualTo(before.remove("free-0"));
+        assertThat(after).isEqualTo(before);
+    }
+
+    @Test
+    @Order(2)
+    void anotherPullPolicyReachesEveryPod() {
+        Instant first = startedAt(cluster.status());
+
+        cluster.apply(
+                TestCluster.YAML.replace(
+                        "image: time-node:1.0.0",
+                        "image: time-node:1.0.0\n  imagePullPolicy: Always"),
+                Behaviour.GOOD);
+        awaitNext(cluster, first);
+
+        assertThat(cluster.all(Pod.class))
+                .extracting(pod -> pod.getSpec().getContainers().getFirst().getImagePullPolicy())
+                .containsOnly("Always");
+    }
+
+    @Test
+    @Order(3)
     void aRolloutRestartOfEveryStatefulSetGoesOutInWavesAndMissesNoBlock(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            Map<String, String> before = pods(cluster);
-            Instant first = startedAt(cluster.status());
-            long missed = cluster.nodes.missedSlots();
+        Map<String, String> before = pods(cluster);
+        Instant first = startedAt(cluster.status());
+        long missed = cluster.nodes.missedSlots();
 
-            server.kubectl(
-                    "rollout",
-                    "restart",
-                    "statefulset",
-                    "--namespace",
-                    cluster.namespace(),
-                    "--selector",
-                    Labels.NETWORK + "=testnet");
-            TimeNetworkStatus status = awaitNext(cluster, first);
+        server.kubectl(
+                "rollout",
+                "restart",
+                "statefulset",
+                "--namespace",
+                cluster.namespace(),
+                "--selector",
+                Labels.NETWORK + "=testnet");
+        TimeNetworkStatus status = awaitNext(cluster, first);
 
-            assertThat(status.history().getFirst().waves()).isEqualTo(4);
-            assertThat(pods(cluster).values()).doesNotContainAnyElementsOf(before.values());
-            assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
-        }
-    }
-
-    @Test
-    void moreMemoryForOnePoolRestartsThatPoolAlone(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            Map<String, String> before = pods(cluster);
-            Instant first = startedAt(cluster.status());
-
-            cluster.apply(
-                    TestCluster.YAML.replace(
-                            "{name: free, tier: Free}",
-                            "{name: free, tier: Free, resources: {limits: {memory: 1Gi}}}"),
-                    Behaviour.GOOD);
-            TimeNetworkStatus status = awaitNext(cluster, first);
-
-            assertThat(status.history().getFirst().waves()).isEqualTo(1);
-            Map<String, String> after = pods(cluster);
-            assertThat(after.remove("free-0")).isNotEqualTo(before.remove("free-0"));
-            assertThat(after).isEqualTo(before);
-        }
-    }
-
-    @Test
-    void anotherPullPolicyReachesEveryPod(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            Instant first = startedAt(cluster.status());
-
-            cluster.apply(
-                    TestCluster.YAML.replace(
-                            "image: time-node:1.0.0",
-                            "image: time-node:1.0.0\n  imagePullPolicy: Always"),
-                    Behaviour.GOOD);
-            awaitNext(cluster, first);
-
-            assertThat(cluster.all(Pod.class))
-                    .extracting(
-                            pod -> pod.getSpec().getContainers().getFirst().getImagePullPolicy())
-                    .containsOnly("Always");
-        }
+        assertThat(status.history().getFirst().waves()).isEqualTo(4);
+        assertThat(pods(cluster).values()).doesNotContainAnyElementsOf(before.values());
+        assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
     }
 
     /** Waits until a rollout that began after another is complete. */

@@ -17,6 +17,10 @@ import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,10 +35,41 @@ class RolloutIT {
                     .replace("time-node:1.0.0", "missing:1.1.0")
                     .replace("progressDeadline: 1m", "progressDeadline: 20s");
 
-    @Test
-    void anUpgradeGoesOutInWavesThatQuorumCanSpareAndMissesNoBlock(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
+    @Nested
+    @SharedSetUp
+    class AroundOneUpgrade {
+        @AutoClose private TestCluster cluster;
+
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = new TestCluster(server);
             cluster.bootstrap();
+        }
+
+        @Test
+        @Order(1)
+        void nodesAreToldThatTheUpgradeIsCompleteWithTheTokenOfEach() {
+            cluster.awaitTrue("told", () -> cluster.nodes.finalizations().size() >= 4);
+
+            assertThat(cluster.nodes.finalizations())
+                    .allSatisfy(call -> assertThat(call).matches("[a-z]+-\\d Bearer [0-9a-f]{64}"));
+        }
+
+        @Test
+        @Order(2)
+        void aPausedRolloutShowsItsPlanAndReplacesNothing() {
+            String paused = NEXT.replace("rollout:", "rollout:\n    paused: true");
+
+            cluster.apply(paused, Behaviour.GOOD);
+            TimeNetworkStatus status = cluster.await("planned", now -> !now.plan().isEmpty());
+
+            assertThat(status.plan()).hasSize(4);
+            assertThat(images(cluster)).containsOnly("time-node:1.0.0");
+        }
+
+        @Test
+        @Order(3)
+        void anUpgradeGoesOutInWavesThatQuorumCanSpareAndMissesNoBlock() {
             long missed = cluster.nodes.missedSlots();
 
             cluster.apply(NEXT, Behaviour.GOOD);
@@ -48,17 +83,14 @@ class RolloutIT {
             assertThat(images(cluster)).containsOnly("time-node:1.1.0");
             cluster.awaitEvents("WaveStarted", "WavePassed");
         }
-    }
 
-    @Test
-    void nodesAreToldThatTheUpgradeIsCompleteWithTheTokenOfEach(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
+        @Test
+        @Order(4)
+        void aRevisionIsKeptWholeUnderItsName() {
+            cluster.apply(NEXT, Behaviour.GOOD);
+            cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
 
-            cluster.awaitTrue("told", () -> cluster.nodes.finalizations().size() >= 4);
-
-            assertThat(cluster.nodes.finalizations())
-                    .allSatisfy(call -> assertThat(call).matches("[a-z]+-\\d Bearer [0-9a-f]{64}"));
+            assertThat(cluster.all(ControllerRevision.class)).hasSize(2);
         }
     }
 
@@ -175,31 +207,6 @@ class RolloutIT {
     }
 
     @Test
-    void aRevisionIsKeptWholeUnderItsName(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            cluster.apply(NEXT, Behaviour.GOOD);
-            cluster.await("upgraded", now -> "1.1.0".equals(now.version()));
-
-            assertThat(cluster.all(ControllerRevision.class)).hasSize(2);
-        }
-    }
-
-    @Test
-    void aPausedRolloutShowsItsPlanAndReplacesNothing(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            String paused = NEXT.replace("rollout:", "rollout:\n    paused: true");
-
-            cluster.apply(paused, Behaviour.GOOD);
-            TimeNetworkStatus status = cluster.await("planned", now -> !now.plan().isEmpty());
-
-            assertThat(status.plan()).hasSize(4);
-            assertThat(images(cluster)).containsOnly("time-node:1.0.0");
-        }
-    }
-
-    @Test
     void aStatusThatSomebodyElseWroteIsNotOverwrittenByAnOldDecision(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap();
@@ -215,14 +222,14 @@ class RolloutIT {
         }
     }
 
-    /** Takes over within seconds, so that the test does not last. */
+    /** Short enough for a quick takeover, and long enough for a leader on a busy machine to renew in time. */
     private static Optional<LeaderElectionConfiguration> election(TestCluster cluster, String me) {
         return Optional.of(
                 LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(TestCluster.LEASE)
                         .withLeaseNamespace(cluster.namespace())
-                        .withLeaseDuration(Duration.ofSeconds(3))
-                        .withRenewDeadline(Duration.ofSeconds(2))
-                        .withRetryPeriod(Duration.ofMillis(500))
+                        .withLeaseDuration(Duration.ofSeconds(12))
+                        .withRenewDeadline(Duration.ofSeconds(10))
+                        .withRetryPeriod(Duration.ofSeconds(1))
                         .withIdentity(me)
                         .buildForTest(false));
     }

@@ -19,17 +19,69 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Masternodes join and leave as {@code replicas} of a pool asks for it. */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class ScalingIT {
     private static final String GOLD = "{name: gold, tier: Gold, replicas: 2}";
 
     /** Four masternodes, and others may join. */
     static final String FOUR =
             TestCluster.YAML.replace("blockInterval: 1s}", "blockInterval: 1s, admission: Free}");
+
+    @Nested
+    @SharedSetUp
+    class WithAFifthMasternode {
+        @AutoClose private TestCluster cluster;
+
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = new TestCluster(server, FOUR);
+            cluster.bootstrap(FOUR);
+        }
+
+        @Test
+        @Order(1)
+        void anOperatorThatIsStartedAgainGoesOnAndSignsNothingTwice() {
+            cluster.nodes.holdPayments(true);
+            scaleGold(cluster, 3);
+            cluster.awaitTrue("a registration", () -> !cluster.nodes.transactions().isEmpty());
+
+            cluster.stopOperator();
+            cluster.startOperator();
+            long height = cluster.nodes.height();
+            cluster.awaitTrue("blocks later", () -> cluster.nodes.height() > height + 5);
+            assertThat(cluster.nodes.transactions()).hasSize(1);
+
+            cluster.nodes.holdPayments(false);
+            awaitMembers(cluster, 5);
+            assertThat(cluster.nodes.transactions()).hasSize(1);
+        }
+
+        @Test
+        @Order(2)
+        void theDeletedKeyOfOneWhoJoinedIsAnIncidentAndNoNewKeyIsMade() {
+            scaleGold(cluster, 3);
+            awaitMembers(cluster, 5);
+
+            cluster.client
+                    .resource(cluster.find(Secret.class, "testnet-gold-2-key").orElseThrow())
+                    .delete();
+
+            assertThat(cluster.awaitCondition("Degraded", "KeySecretMissing").getMessage())
+                    .contains("testnet-gold-2-key", "restore the Secret from a backup");
+            assertThat(cluster.find(Secret.class, "testnet-gold-2-key")).isEmpty();
+        }
+    }
 
     @Test
     void aNetworkGrowsAndShrinksWithItsBudgetPeersAndVolumes(ApiServer.Running server) {
@@ -61,26 +113,6 @@ class ScalingIT {
             cluster.awaitTrue("peers of 4", () -> !peers(cluster).contains("gold-2"));
             assertThat(names(cluster, Secret.class)).isEqualTo(keys);
             cluster.awaitEvents("MasternodeJoined", "MasternodeLeft");
-        }
-    }
-
-    @Test
-    void anOperatorThatIsStartedAgainGoesOnAndSignsNothingTwice(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server, FOUR)) {
-            cluster.bootstrap(FOUR);
-            cluster.nodes.holdPayments(true);
-            scaleGold(cluster, 3);
-            cluster.awaitTrue("a registration", () -> !cluster.nodes.transactions().isEmpty());
-
-            cluster.stopOperator();
-            cluster.startOperator();
-            long height = cluster.nodes.height();
-            cluster.awaitTrue("blocks later", () -> cluster.nodes.height() > height + 5);
-            assertThat(cluster.nodes.transactions()).hasSize(1);
-
-            cluster.nodes.holdPayments(false);
-            awaitMembers(cluster, 5);
-            assertThat(cluster.nodes.transactions()).hasSize(1);
         }
     }
 
@@ -127,23 +159,6 @@ class ScalingIT {
             assertThat(cluster.awaitCondition("Scaled", "AdmissionClosed").getMessage())
                     .contains("pool gold has 2 masternodes, the spec asks for 3");
             assertThat(cluster.versions()).isEqualTo(before);
-        }
-    }
-
-    @Test
-    void theDeletedKeyOfOneWhoJoinedIsAnIncidentAndNoNewKeyIsMade(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server, FOUR)) {
-            cluster.bootstrap(FOUR);
-            scaleGold(cluster, 3);
-            awaitMembers(cluster, 5);
-
-            cluster.client
-                    .resource(cluster.find(Secret.class, "testnet-gold-2-key").orElseThrow())
-                    .delete();
-
-            assertThat(cluster.awaitCondition("Degraded", "KeySecretMissing").getMessage())
-                    .contains("testnet-gold-2-key", "restore the Secret from a backup");
-            assertThat(cluster.find(Secret.class, "testnet-gold-2-key")).isEmpty();
         }
     }
 

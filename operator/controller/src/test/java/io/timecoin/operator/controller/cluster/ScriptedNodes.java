@@ -207,6 +207,9 @@ final class ScriptedNodes implements AutoCloseable {
 
     private void answer(HttpExchange exchange, String name) throws IOException {
         asked.incrementAndGet();
+        // Otherwise the chain would look halted while the scripted controller waits for a busy API
+        // server.
+        tick();
         switch (masternode(name).health()) {
             case Health.Answered answer -> {
                 byte[] body =

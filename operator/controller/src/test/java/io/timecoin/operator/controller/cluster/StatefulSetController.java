@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.controller.resources.ConfigMaps;
@@ -40,40 +39,39 @@ import org.jspecify.annotations.Nullable;
  * changes unless that is left to others, and tells how it is.
  */
 final class StatefulSetController implements AutoCloseable {
-    /** The other controllers list every kind, which is most of what an API server of the tests has to do. */
-    private static final int STEPS_FOR_ONE_OF_OTHERS = 5;
+    /**
+     * The count at which the operator calls it a crash loop. A kubelet backs off for long by then; scripted nodes restart
+     * every two seconds, and on a busy machine the operator would quote a later count.
+     */
+    private static final int MOST_RESTARTS = 3;
 
     private final KubernetesClient client;
+    private final Watches watches;
     private final String namespace;
     private final ScriptedNodes nodes;
     private final List<Runnable> others;
     private final Map<String, Instant> startedAt = new LinkedHashMap<>();
-    private final SharedIndexInformer<StatefulSet> watchedSets;
-    private final SharedIndexInformer<Pod> watchedPods;
     private final Thread steps;
-    private int stepsUntilOthers;
 
     /** Lets the other controllers of a cluster take their step before its own. */
     StatefulSetController(
-            KubernetesClient client, String namespace, ScriptedNodes nodes, List<Runnable> others) {
+            KubernetesClient client,
+            Watches watches,
+            String namespace,
+            ScriptedNodes nodes,
+            List<Runnable> others) {
         this.others = others;
         this.client = client;
         this.namespace = namespace;
         this.nodes = nodes;
-        watchedSets =
-                client.apps()
-                        .statefulSets()
-                        .inNamespace(namespace)
-                        .withLabel(Labels.NETWORK, "testnet")
-                        .inform();
-        watchedPods = client.pods().inNamespace(namespace).inform();
+        this.watches = watches;
         steps = Thread.ofVirtual().start(this::run);
     }
 
     private void run() {
         while (!Thread.currentThread().isInterrupted()) {
             step();
-            TestCluster.pause();
+            Polling.pause();
         }
     }
 
@@ -81,12 +79,11 @@ final class StatefulSetController implements AutoCloseable {
     private void step() {
         try {
             nodes.tick();
-            if (--stepsUntilOthers <= 0) {
-                others.forEach(Runnable::run);
-                stepsUntilOthers = STEPS_FOR_ONE_OF_OTHERS;
-            }
+            others.forEach(Runnable::run);
             List<StatefulSet> sets =
-                    watchedSets.getStore().list().stream()
+                    watches.all(StatefulSet.class, namespace).stream()
+                            .filter(set ->
+                                    Labels.find(set, Labels.NETWORK).equals(Optional.of("testnet")))
                             .sorted(Comparator.comparing(this::masternode))
                             .toList();
             sets.stream()
@@ -117,9 +114,7 @@ final class StatefulSetController implements AutoCloseable {
     /** By what the watches tell, which costs no request. They may lag, so whoever acts reads anew. */
     private boolean isSettled(StatefulSet set) {
         Pod pod =
-                watchedPods
-                        .getStore()
-                        .getByKey(namespace + "/" + set.getMetadata().getName() + "-0");
+                watches.find(Pod.class, namespace, set.getMetadata().getName() + "-0").orElse(null);
         return pod != null
                 && pod.getMetadata().getDeletionTimestamp() == null
                 && set.getSpec().getReplicas() > 0
@@ -139,8 +134,6 @@ final class StatefulSetController implements AutoCloseable {
         } else if (pod == null) {
             nodes.stop(name);
             claim(set);
-            // Its claim is bound and owned before the Pod is ready.
-            stepsUntilOthers = 0;
             create(set, name);
         } else if (pod.getMetadata().getDeletionTimestamp() != null) {
             nodes.stop(name);
@@ -169,6 +162,7 @@ final class StatefulSetController implements AutoCloseable {
                                 .withName(claim)
                                 .withNamespace(namespace)
                                 .withLabels(template.getMetadata().getLabels())
+                                .withOwnerReferences(GarbageCollector.ownersOfClaim(set))
                                 .endMetadata()
                                 .build())
                 .create();
@@ -282,7 +276,12 @@ final class StatefulSetController implements AutoCloseable {
                         .endLastState()
                         .withReady(masternode.ready())
                         .withRestartCount(
-                                masternode.instance().map(one -> one.restarts()).orElse(0));
+                                Math.min(
+                                        MOST_RESTARTS,
+                                        masternode
+                                                .instance()
+                                                .map(one -> one.restarts())
+                                                .orElse(0)));
         return switch (masternode.container()) {
             case ContainerState.Running() ->
                     status.withState(
@@ -340,8 +339,6 @@ final class StatefulSetController implements AutoCloseable {
 
     @Override
     public void close() {
-        watchedSets.close();
-        watchedPods.close();
         steps.interrupt();
         try {
             steps.join();

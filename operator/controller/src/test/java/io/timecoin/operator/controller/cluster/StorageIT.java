@@ -7,11 +7,18 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Volumes: where they come from, and how they grow. */
 @ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
 class StorageIT {
     private static final String CLASSES =
             """
@@ -31,11 +38,32 @@ class StorageIT {
             provisioner: example.org/host-path
             """;
 
-    @Test
-    void volumesGrowWithTheSpecAndRestartNobody(ApiServer.Running server) {
+    @BeforeAll
+    static void createClasses(ApiServer.Running server) {
         server.apply(CLASSES);
-        try (TestCluster cluster = new TestCluster(server)) {
+    }
+
+    @Nested
+    @SharedSetUp
+    class WithAClassThatAllowsExpansion {
+        @AutoClose private TestCluster cluster;
+
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = new TestCluster(server);
             cluster.bootstrap(withStorage("{size: 1Gi, storageClassName: growing}"));
+        }
+
+        @Test
+        @Order(1)
+        void aVolumeIsForOnePodWhereTheClassOffersIt() {
+            assertThat(accessModes(cluster, "testnet-gold-0")).containsOnly("ReadWriteOncePod");
+            assertThat(accessModes(cluster, "testnet-free-0")).containsOnly("ReadWriteOnce");
+        }
+
+        @Test
+        @Order(2)
+        void volumesGrowWithTheSpecAndRestartNobody() {
             List<String> pods = cluster.podIds();
             assertThat(cluster.awaitCondition("VolumesMatch", "AsExpected").getMessage())
                     .isEqualTo("4 volumes as large as the spec asks for");
@@ -53,7 +81,6 @@ class StorageIT {
 
     @Test
     void whereTheClassLetsNoVolumeGrowAConditionSaysWhatToDo(ApiServer.Running server) {
-        server.apply(CLASSES);
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.bootstrap(withStorage("{size: 1Gi, storageClassName: fixed}"));
 
@@ -71,19 +98,7 @@ class StorageIT {
     }
 
     @Test
-    void aVolumeIsForOnePodWhereTheClassOffersIt(ApiServer.Running server) {
-        server.apply(CLASSES);
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap(withStorage("{size: 1Gi, storageClassName: growing}"));
-
-            assertThat(accessModes(cluster, "testnet-gold-0")).containsOnly("ReadWriteOncePod");
-            assertThat(accessModes(cluster, "testnet-free-0")).containsOnly("ReadWriteOnce");
-        }
-    }
-
-    @Test
     void aStorageClassThatDoesNotExistIsAnIncidentUntilItDoes(ApiServer.Running server) {
-        server.apply(CLASSES);
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.apply(withStorage("{size: 1Gi, storageClassName: absent}"), Behaviour.GOOD);
 

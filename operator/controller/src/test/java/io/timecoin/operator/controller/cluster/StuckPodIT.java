@@ -13,6 +13,10 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,6 +29,50 @@ class StuckPodIT {
     private static final String NEXT = TestCluster.YAML.replace(":1.0.0", ":1.1.0");
     private static final String MISSING =
             TestCluster.YAML.replace("time-node:1.0.0", "missing:1.0.1");
+
+    @Nested
+    @SharedSetUp
+    class OnOneNetwork {
+        @AutoClose private TestCluster cluster;
+
+        @BeforeAll
+        void bootstrap(ApiServer.Running server) {
+            cluster = new TestCluster(server);
+            cluster.bootstrap();
+        }
+
+        @Test
+        @Order(1)
+        void aMasternodeThatHangsAtTheOldRevisionIsReplacedFirst() {
+            cluster.nodes.breakHost("gold-0", true);
+            cluster.await("one down", status -> isLive(status, 3));
+            Pod stuck = pod(cluster, "gold-0");
+
+            cluster.apply(NEXT, Behaviour.GOOD);
+            cluster.awaitTrue(
+                    "another Pod",
+                    () -> find(cluster, "gold-0").filter(now -> !isSame(now, stuck)).isPresent());
+            cluster.nodes.breakHost("gold-0", false);
+
+            awaitRunning(cluster, "1.1.0");
+        }
+
+        @Test
+        @Order(2)
+        void aPodThatWasReplacedMeanwhileIsNotDeleted() {
+            cluster.stopOperator();
+            cluster.stopControllers();
+            TimeNetwork network = cluster.find(TimeNetwork.class, "testnet").orElseThrow();
+            Applier applier = new Applier(cluster.client, network, new VersionCache<>());
+            Pod pod = pod(cluster, "gold-0");
+
+            applier.deletePod(pod.getMetadata().getName(), "uid-of-its-predecessor");
+            assertThat(pod(cluster, "gold-0").getMetadata().getDeletionTimestamp()).isNull();
+
+            applier.deletePod(pod.getMetadata().getName(), uid(pod));
+            assertThat(pod(cluster, "gold-0").getMetadata().getDeletionTimestamp()).isNotNull();
+        }
+    }
 
     @Test
     void aPodWhoseImageCannotBePulledMakesWayForTheRevisionThatFollows(ApiServer.Running server) {
@@ -42,24 +90,6 @@ class StuckPodIT {
     }
 
     @Test
-    void aMasternodeThatHangsAtTheOldRevisionIsReplacedFirst(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            cluster.nodes.breakHost("gold-0", true);
-            cluster.await("one down", status -> isLive(status, 3));
-            Pod stuck = pod(cluster, "gold-0");
-
-            cluster.apply(NEXT, Behaviour.GOOD);
-            cluster.awaitTrue(
-                    "another Pod",
-                    () -> find(cluster, "gold-0").filter(now -> !isSame(now, stuck)).isPresent());
-            cluster.nodes.breakHost("gold-0", false);
-
-            awaitRunning(cluster, "1.1.0");
-        }
-    }
-
-    @Test
     void aFirstRolloutWhoseImageCannotBePulledMakesWayToo(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
             cluster.apply(
@@ -71,24 +101,6 @@ class StuckPodIT {
             cluster.apply(NEXT, Behaviour.GOOD);
 
             awaitRunning(cluster, "1.1.0");
-        }
-    }
-
-    @Test
-    void aPodThatWasReplacedMeanwhileIsNotDeleted(ApiServer.Running server) {
-        try (TestCluster cluster = new TestCluster(server)) {
-            cluster.bootstrap();
-            cluster.stopOperator();
-            cluster.stopControllers();
-            TimeNetwork network = cluster.find(TimeNetwork.class, "testnet").orElseThrow();
-            Applier applier = new Applier(cluster.client, network, new VersionCache<>());
-            Pod pod = pod(cluster, "gold-0");
-
-            applier.deletePod(pod.getMetadata().getName(), "uid-of-its-predecessor");
-            assertThat(pod(cluster, "gold-0").getMetadata().getDeletionTimestamp()).isNull();
-
-            applier.deletePod(pod.getMetadata().getName(), uid(pod));
-            assertThat(pod(cluster, "gold-0").getMetadata().getDeletionTimestamp()).isNotNull();
         }
     }
 

@@ -4,19 +4,18 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
-import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
@@ -30,14 +29,11 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,7 +41,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A namespace with one network, its scripted nodes, and the operator. */
 final class TestCluster implements AutoCloseable {
-    /** Four masternodes with blocks every second, and gates that judge within seconds. */
+    /**
+     * Four masternodes with blocks every second, and gates that judge within seconds. A rollout reconciles once per gate
+     * interval, so a shorter interval costs more CPU and saves little time.
+     */
     static final String YAML =
             """
             apiVersion: time-coin.io/v1alpha1
@@ -60,19 +59,17 @@ final class TestCluster implements AutoCloseable {
               - {name: free, tier: Free}
               rollout:
                 progressDeadline: 1m
-                gates: {interval: 200ms, samples: 2, handshakes: {stableFor: 500ms}, blocks: {minAdvance: 1}}
+                gates: {interval: 500ms, samples: 2, handshakes: {stableFor: 500ms}, blocks: {minAdvance: 1}}
             """;
 
     /** Name of the Lease of operators that a test lets elect one. */
     static final String LEASE = "operators-of-a-test";
 
-    private static final Duration LIMIT = Duration.ofMinutes(4);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
-
     final KubernetesClient client;
     final ScriptedNodes nodes;
     private final Function<String, KubernetesClient> operatorClients;
     private final String namespace = "test-" + UUID.randomUUID();
+    private final Watches watches;
     private final StatefulSetController controller;
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private @Nullable RunningOperator operator;
@@ -101,8 +98,10 @@ final class TestCluster implements AutoCloseable {
             Function<String, KubernetesClient> operatorClients,
             ScriptedNodes scripted) {
         this.operatorClients = operatorClients;
-        client = server.client();
-        createNamespace();
+        client = server.admin();
+        watches = server.watches();
+        client.resource(TestObjects.restrictedNamespace(namespace)).create();
+        client.resource(TestObjects.serviceAccount(namespace, "default")).create();
         nodes = scripted;
         TimeNetworkSpec spec = TimeNetworkCodec.parse(yaml).getSpec();
         for (Masternodes.Wanted wanted : Masternodes.of(spec)) {
@@ -112,39 +111,24 @@ final class TestCluster implements AutoCloseable {
         controller =
                 new StatefulSetController(
                         client,
+                        watches,
                         namespace,
                         nodes,
                         List.of(
-                                new VolumeController(client, namespace)::step,
-                                new GarbageCollector(client, namespace)::step,
-                                new DisruptionController(client, namespace)::step));
+                                new VolumeController(client, watches, namespace)::step,
+                                new GarbageCollector(client, watches, namespace)::step,
+                                new DisruptionController(client, watches, namespace)::step));
         startOperator();
     }
 
     /** With an operator that has the rights of {@code manifests/operator}, and no more. */
     static TestCluster installed(ApiServer.Running server) {
-        server.kubectl("apply", "--server-side", "-k", "../../manifests/operator");
-        return new TestCluster(server, YAML, _ -> server.clientOf("time-system", "time-operator"));
+        return installed(server, YAML);
     }
 
-    /** Pods that are not of the restricted standard are refused here. */
-    private void createNamespace() {
-        client.resource(
-                        new NamespaceBuilder()
-                                .withNewMetadata()
-                                .withName(namespace)
-                                .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
-                                .endMetadata()
-                                .build())
-                .create();
-        client.resource(
-                        new ServiceAccountBuilder()
-                                .withNewMetadata()
-                                .withName("default")
-                                .withNamespace(namespace)
-                                .endMetadata()
-                                .build())
-                .create();
+    static TestCluster installed(ApiServer.Running server, String yaml) {
+        server.install();
+        return new TestCluster(server, yaml, _ -> server.clientOf("time-system", "time-operator"));
     }
 
     void startOperator() {
@@ -167,6 +151,8 @@ final class TestCluster implements AutoCloseable {
         if (operator != null) {
             operator.close();
             operator = null;
+            // Otherwise the registry keeps these in place of the next operator's gauges.
+            Search.in(registry).gauges().forEach(registry::remove);
         }
     }
 
@@ -179,24 +165,7 @@ final class TestCluster implements AutoCloseable {
 
     /** As the controller of Jobs does. */
     void succeed(Job job) {
-        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        client.resource(
-                        new JobBuilder(job)
-                                .withNewStatus()
-                                .withStartTime(now)
-                                .withCompletionTime(now)
-                                .withSucceeded(1)
-                                .addNewCondition()
-                                .withType("SuccessCriteriaMet")
-                                .withStatus("True")
-                                .endCondition()
-                                .addNewCondition()
-                                .withType("Complete")
-                                .withStatus("True")
-                                .endCondition()
-                                .endStatus()
-                                .build())
-                .updateStatus();
+        client.resource(TestObjects.succeeded(job)).updateStatus();
     }
 
     /** Deletes the network, as people do; its objects go by and by. */
@@ -251,8 +220,14 @@ final class TestCluster implements AutoCloseable {
     void bootstrap(String yaml) {
         apply(yaml, Behaviour.GOOD);
         await("Running", status -> isComplete(status));
+        awaitTrue("with bound volumes", this::areVolumesBound);
         awaitTrue("counted by its budget", this::isCounted);
         awaitTrue("checkpointed", () -> find(ConfigMap.class, "testnet-rollouts").isPresent());
+    }
+
+    private boolean areVolumesBound() {
+        return all(PersistentVolumeClaim.class).stream()
+                .allMatch(claim -> "Bound".equals(claim.getStatus().getPhase()));
     }
 
     /** The last thing that the scripted controllers write of a new network. */
@@ -283,17 +258,34 @@ final class TestCluster implements AutoCloseable {
                 .orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
+    /** Polls the watch, and confirms with the API server: the watch may still show an earlier status. */
     TimeNetworkStatus await(String what, Predicate<TimeNetworkStatus> condition) {
-        Instant end = Instant.now().plus(LIMIT);
-        TimeNetworkStatus status = status();
-        while (!condition.test(status)) {
-            if (Instant.now().isAfter(end)) {
-                throw new AssertionError("not " + what + " in time: " + status);
-            }
-            pause();
-            status = status();
-        }
-        return status;
+        return Polling.until(
+                what,
+                () ->
+                        Optional.of(watchedStatus())
+                                .filter(condition)
+                                .map(_ -> status())
+                                .filter(condition),
+                this::status);
+    }
+
+    private TimeNetworkStatus watchedStatus() {
+        return watches.networks(namespace).stream()
+                .filter(network -> network.getMetadata().getName().equals("testnet"))
+                .findFirst()
+                .map(network -> network.getAdditionalProperties().get("status"))
+                .map(status ->
+                        client.getKubernetesSerialization()
+                                .convertValue(status, TimeNetworkStatus.class))
+                .orElseGet(() -> TimeNetworkStatus.builder().build());
+    }
+
+    /** Waits until the reconcile that finalized the rollout has ended too: the next one asks the nodes again. */
+    void awaitRest() {
+        await("finalized", TestCluster::isFinalized);
+        long asked = nodes.asked();
+        awaitTrue("reconciled again", () -> nodes.asked() > asked);
     }
 
     /** The operator stores a status first, and tells of it a moment later. */
@@ -302,7 +294,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     void awaitTrue(String what, BooleanSupplier condition) {
-        await(what, _ -> condition.getAsBoolean());
+        Polling.untilTrue(what, condition, this::status);
     }
 
     <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
@@ -384,7 +376,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     static void pause() {
-        LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+        Polling.pause();
     }
 
     @Override
@@ -393,6 +385,5 @@ final class TestCluster implements AutoCloseable {
         client.resources(TimeNetwork.class).inNamespace(namespace).delete();
         controller.close();
         nodes.close();
-        client.close();
     }
 }

@@ -7,15 +7,18 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 /** Gives each claim the volume that it asks for, and more when it asks for more. */
 final class VolumeController {
     private final KubernetesClient client;
+    private final Watches watches;
     private final String namespace;
 
-    VolumeController(KubernetesClient client, String namespace) {
+    VolumeController(KubernetesClient client, Watches watches, String namespace) {
         this.client = client;
+        this.watches = watches;
         this.namespace = namespace;
     }
 
+    /** A claim that the watch shows out of date ends in a conflict, and is served in a later step. */
     void step() {
-        client.persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
+        watches.all(PersistentVolumeClaim.class, namespace).stream()
                 .filter(claim -> !isServed(claim))
                 .forEach(this::serve);
     }

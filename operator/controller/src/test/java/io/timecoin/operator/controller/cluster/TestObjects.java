@@ -1,0 +1,54 @@
+package io.timecoin.operator.controller.cluster;
+
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** Objects that an administrator or a controller of a real cluster would write. */
+final class TestObjects {
+    private TestObjects() {}
+
+    /** It admits only Pods of the restricted standard. */
+    static Namespace restrictedNamespace(String name) {
+        return new NamespaceBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
+                .endMetadata()
+                .build();
+    }
+
+    static ServiceAccount serviceAccount(String namespace, String name) {
+        return new ServiceAccountBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(namespace)
+                .endMetadata()
+                .build();
+    }
+
+    /** The Job with the status that the Job controller gives one that succeeded. */
+    static Job succeeded(Job job) {
+        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        return new JobBuilder(job)
+                .withNewStatus()
+                .withStartTime(now)
+                .withCompletionTime(now)
+                .withSucceeded(1)
+                .addNewCondition()
+                .withType("SuccessCriteriaMet")
+                .withStatus("True")
+                .endCondition()
+                .addNewCondition()
+                .withType("Complete")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
+                .build();
+    }
+}
