@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -53,7 +53,7 @@ final class GarbageCollector {
 
     private Set<String> owners() {
         return uids(
-                Stream.of(TimeNetwork.class, StatefulSet.class, Service.class)
+                Stream.of(StoredNetwork.class, StatefulSet.class, Service.class)
                         .flatMap(kind -> all(kind).stream()));
     }
 
