@@ -12,6 +12,8 @@ import io.timecoin.timenet.load.LoadReport;
 import io.timecoin.timenet.load.LoadRun;
 import io.timecoin.timenet.place.Place;
 import io.timecoin.wallet.WalletException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,6 +44,11 @@ final class Load implements Callable<Integer> {
             paramLabel = "S",
             description = "Duration in seconds. Default: ${DEFAULT-VALUE}.")
     private int seconds = 30;
+
+    @Option(
+            names = "--until-eof",
+            description = "Stop paying when standard input ends, or after --seconds at the latest.")
+    private boolean untilEof;
 
     @Option(
             names = "--double-spends",
@@ -90,6 +97,9 @@ final class Load implements Callable<Integer> {
             throws RpcException, WalletException, InterruptedException {
         try (funds;
                 LoadRun run = new LoadRun(plan, funds, machine.terminal())) {
+            if (untilEof) {
+                Thread.ofPlatform().daemon().name("until-eof").start(() -> stopAtEof(run));
+            }
             LoadReport report = run.run();
             switch (format) {
                 case TEXT -> report.lines().forEach(machine.terminal()::print);
@@ -97,6 +107,15 @@ final class Load implements Callable<Integer> {
             }
             return (report.isGood() ? ExitCode.OK : ExitCode.FAILED).number();
         }
+    }
+
+    private void stopAtEof(LoadRun run) {
+        try {
+            machine.terminal().in().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            machine.terminal().say("cannot read standard input: " + e.getMessage());
+        }
+        run.stopPaying();
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -62,6 +62,7 @@ public final class LoadRun implements AutoCloseable {
     private NetworkType network = NetworkType.TESTNET;
     private Duration blockInterval = Duration.ZERO;
     private int pairs;
+    private volatile boolean stopRequested;
 
     /** @param funds where the nodes are, and what the load spends */
     public LoadRun(LoadPlan plan, Funds funds, Terminal terminal) {
@@ -91,6 +92,11 @@ public final class LoadRun implements AutoCloseable {
         }
     }
 
+    /** Ends the payments early, from any thread. {@link #run} still waits for those that were sent, and reports. */
+    public void stopPaying() {
+        stopRequested = true;
+    }
+
     private void prepare(RpcClient first)
             throws RpcException, WalletException, InterruptedException {
         GenesisFunds treasury = GenesisFunds.of(funds.key(), first);
@@ -117,6 +123,10 @@ public final class LoadRun implements AutoCloseable {
     private void submitAll(long start) throws InterruptedException {
         long nextLook = start + LOOK_NANOS;
         for (int i = 0; i < plan.spends(); i++) {
+            if (stopRequested) {
+                terminal.say("stopped early, after %d of %d payments".formatted(i, plan.spends()));
+                return;
+            }
             long due = start + (long) ((double) i / plan.rate() * (double) NANOS_PER_SECOND);
             for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
                 LockSupport.parkNanos(left);
