@@ -17,6 +17,9 @@
 
   <properties>
     <library.skip>true</library.skip>
+    <!-- The quick run has one integration test. -->
+    <skipITs>false</skipITs>
+    <integration-tests>**/TourIT.java</integration-tests>
   </properties>
 
   <dependencies>
@@ -73,8 +76,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Those on clusters come first: they take longest, and the others run beside them. -->
-          <runOrder>reversealphabetical</runOrder>
+          <includes>
+            <include>${integration-tests}</include>
+          </includes>
           <systemPropertyVariables>
             <timenet.home>${maven.multiModuleProjectDirectory}</timenet.home>
           </systemPropertyVariables>
@@ -86,4 +90,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>all</id>
+      <properties>
+        <integration-tests>**/*IT.java</integration-tests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -154,72 +154,14 @@ class LauncherTest {
     }
 
     @Test
-    void testCleansAndVerifiesEverything() throws Exception {
-        launch("jdk 25", "test", "-o");
+    void testHandsOverWithTheJdkAndKeepsTheExitCode() throws Exception {
+        script(checkout.resolve(".ci/test"), "#!/bin/sh\necho \"$JAVA_HOME $*\"\nexit 7\n");
 
-        assertThat(takeCalls()).containsExactly("mvn -B -ntp -T 1C clean verify -o");
-    }
+        Result result = launch("jdk 25", "test", "--all", "-o");
 
-    @Test
-    void testOfAModuleRunsItsTestsAloneOnWhatItNeeds() throws Exception {
-        Path tests = Files.createDirectories(checkout.resolve("cli/src/test/java/a"));
-        Files.writeString(tests.resolve("OneTest.java"), "");
-        Files.writeString(tests.resolve("Helper.java"), "");
-
-        launch("jdk 25", "test", "cli", "-o");
-
-        assertThat(takeCalls())
-                .singleElement()
-                .asString()
-                .contains("-pl cli -am verify", "-Dtest=a.OneTest ", "-Dit.test=none ")
-                .endsWith(" -o");
-    }
-
-    @Test
-    void testOfAModuleThatIsNotThereNamesThoseThatAre() throws Exception {
-        Files.writeString(checkout.resolve("pom.xml"), "    <module>node-image/core</module>\n");
-
-        Result result = launch("jdk 25", "test", "core");
-
-        assertThat(result.code()).isEqualTo(2);
-        assertThat(result.output()).contains("there is no module core", "    node-image/core\n");
-        assertThat(takeCalls()).isEmpty();
-    }
-
-    @Test
-    void testSaysInTheEndWhatTookLongAndWhatItLeftOutAndWhy() throws Exception {
-        Path reports = Files.createDirectories(checkout.resolve("cli/target/failsafe-reports"));
-        Path before = reports.resolve("TEST-a.EarlierIT.xml");
-        Files.writeString(before, "<skipped message=\"of an earlier run\"/>");
-        Files.setLastModifiedTime(before, FileTime.from(Instant.EPOCH));
-        Path report = reports.resolve("TEST-a.OneIT.xml");
-        Files.writeString(
-                report,
-                """
-                <testsuite version="3.0" name="a.OneIT" time="72.5" tests="4">
-                <testcase name="one"><skipped message="no &quot;docker&quot; here"/></testcase>
-                <testcase name="two"><skipped message="no &quot;docker&quot; here"/></testcase>
-                <testcase name="three" classname="a.OneIT" time="1">
-                  <flakyFailure message="once"/>
-                </testcase>
-                <testcase name="four">
-                  <skipped type="org.opentest4j.TestAbortedException"><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: needs /proc
-                \tat org.junit.jupiter.api]]></skipped>
-                </testcase>
-                """);
-        Files.setLastModifiedTime(report, FileTime.from(Instant.now().plusSeconds(60)));
-
-        Result result = launch("jdk 25", "test");
-
-        assertThat(result.code()).isZero();
-        assertThat(result.output())
-                .contains(
-                        "72 s  a.OneIT\n",
-                        "LEFT OUT",
-                        "2 a.OneIT: no \"docker\" here\n",
-                        "1 a.OneIT: Assumption failed: needs /proc\n",
-                        "FLAKY, passed only on a rerun; fix them:\na.OneIT.three\n")
-                .doesNotContain("earlier run");
+        assertThat(result.code()).isEqualTo(7);
+        assertThat(result.output()).isEqualTo(tools.resolve("jdk 25") + " --all -o\n");
+        assertThat(checkout.resolve(".timenet/lock")).doesNotExist();
     }
 
     @ParameterizedTest

@@ -29,8 +29,7 @@ public final class TimenetCommand {
     /** Of the help of this command alone, so it is set when all others are there. */
     private static final String[] FOOTER = {
         "",
-        "timenet test runs a clean build with all tests; timenet test MODULE tests",
-        "one module, such as node-image/core.",
+        "timenet test [--all | --changed [COMMIT] | MODULE] builds and tests a checkout.",
         "timenet sim [--seed N] [--scenario S] [--minutes M] [--trace] runs the simulator.",
         "timenet bench runs benchmarks, on this machine or on Kubernetes.",
         "timenet release builds packages, images and Kubernetes manifests.",
