@@ -19,6 +19,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
+        with: {fetch-depth: 0} # the upgrade tests build the previous release from its commit
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: "25", cache: maven}
       - uses: actions/setup-go@v7

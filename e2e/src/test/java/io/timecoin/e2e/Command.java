@@ -1,11 +1,6 @@
 package io.timecoin.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,18 +31,7 @@ public final class Command {
 
     /** What a program says; the test fails if it does not end well. */
     public static String run(ProcessBuilder command) {
-        try {
-            Process process = command.redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            String said =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.onExit().join().exitValue())
-                    .as("%s said: %s", command.command(), said)
-                    .isZero();
-            return said;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new RunningCommand(command).finish().succeeded().output();
     }
 
     /** Does all of it at the same time, and to its end though a part fails. */

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the pictures of the manual are taken anew.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(2)
 class ConsoleIT {
     private final Timenet timenet;
     private final NetworkFolder network;
@@ -145,7 +147,7 @@ class ConsoleIT {
         try (TestBrowser browser = TestBrowser.open()) {
             Page page = browser.page(timenet.run("console").succeeded().output().strip());
             follow(page, "Rollout");
-            Process upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
+            RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
             assertThat(page.locator(".node.busy").first()).isVisible();
             page.locator("#pause").click();
             assertThat(page.locator("#go-on")).isVisible();
@@ -159,7 +161,7 @@ class ConsoleIT {
             assertThat(page.locator("#image")).hasText("time-node:1.2.1");
             assertThat(page.locator("#step")).hasText("Complete");
             assertThat(status().version()).isEqualTo("1.2.1");
-            Eventually.await("the end of the command that upgraded", () -> !upgrade.isAlive());
+            upgrade.finish();
 
             timenet.run("image", "build", "time-node:1.2.9", "--env", "TIME_NETWORK=Mainnet")
                     .succeeded();

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What befell networks in the field, once with processes, sockets and disks of this machine; the simulation has each of it
  * in many ways. One network of four goes through all of it.
  */
+@Order(2)
 class FieldScenariosIT {
     private static final List<String> NAMES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
 
@@ -40,10 +42,7 @@ class FieldScenariosIT {
         timenet.up().succeeded();
         NetworkFolder network = new NetworkFolder(timenet.stateFolder());
         processes = NAMES.stream().map(network::node).map(NodeProcess::new).toList();
-        List<Node> bySlot =
-                IntStream.range(0, NAMES.size())
-                        .mapToObj(slot -> new Node(timenet.rpc(slot)))
-                        .toList();
+        List<Node> bySlot = timenet.nodes(NAMES.size());
         nodes = NAMES.stream().map(name -> named(bySlot, name)).toList();
     }
 

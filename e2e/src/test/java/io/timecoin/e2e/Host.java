@@ -104,18 +104,7 @@ final class Host implements AutoCloseable {
     }
 
     private boolean answers(String... command) {
-        try {
-            return inside(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .onExit()
-                            .join()
-                            .exitValue()
-                    == 0;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new RunningCommand(inside(command)).finish().exitCode() == 0;
     }
 
     /** What a program on it says; the test fails if it does not end well. */

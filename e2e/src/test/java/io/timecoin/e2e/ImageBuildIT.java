@@ -3,8 +3,10 @@ package io.timecoin.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,10 +17,14 @@ class ImageBuildIT {
 
     private static final String USER = "65532:65532";
 
-    /** One for all, so that images are trained once. */
     @TempDir static Path folder = Path.of("");
 
     private final Timenet timenet = new Timenet(folder);
+
+    @BeforeAll
+    static void shareCaches() throws IOException {
+        SharedImages.copyCachesTo(new Timenet(folder));
+    }
 
     @Test
     void withoutANameNodeAndOperatorAreBuiltForEveryUse() {
@@ -60,7 +66,7 @@ class ImageBuildIT {
         }
     }
 
-    private Timenet.Answer push(String image, String base) {
+    private CommandResult push(String image, String base) {
         return timenet.shell(
                 "DOCKER_CONFIG='%s' ./timenet image build %s --push --base %s"
                         .formatted(folder, image, base));
@@ -91,7 +97,7 @@ class ImageBuildIT {
             address = registry.address();
         }
 
-        Timenet.Answer answer = push(address + "/time-node:1.2.0", address + "/java:25");
+        CommandResult answer = push(address + "/time-node:1.2.0", address + "/java:25");
 
         assertThat(answer.exitCode()).isEqualTo(1);
         assertThat(answer.output())

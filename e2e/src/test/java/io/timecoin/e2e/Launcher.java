@@ -2,8 +2,6 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,17 +11,22 @@ import java.util.stream.Stream;
 final class Launcher {
     static final Path HOME = Path.of(System.getProperty("timenet.home", ".")).toAbsolutePath();
 
-    private static final Path CACHE = rehearse();
+    static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    private static final class ClassCache {
+        private static final Path FILE = rehearse();
+    }
 
     private Launcher() {}
 
     static List<String> command(Class<?> program) {
-        return command(program, "-XX:AOTCache=" + CACHE, "-Dtimenet.cache=" + CACHE);
+        return command(
+                program, "-XX:AOTCache=" + ClassCache.FILE, "-Dtimenet.cache=" + ClassCache.FILE);
     }
 
     private static List<String> command(Class<?> program, String cacheFlag, String property) {
         return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JAVA,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx256m",
@@ -54,25 +57,13 @@ final class Launcher {
 
     private static Path rehearse() {
         Path cache = Path.of("target", "classes.aot").toAbsolutePath();
-        Path log = cache.resolveSibling("rehearsal.log");
         List<String> command =
                 command(
                         io.timecoin.timenet.Timenet.class,
                         "-XX:AOTCacheOutput=" + cache,
                         "-Dtimenet.rehearsal=true");
-        try {
-            Process rehearsal =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(log.toFile())
-                            .start();
-            assertThat(rehearsal.onExit().join().exitValue())
-                    .as("the rehearsal; see %s", log)
-                    .isZero();
-            assertThat(cache).isNotEmptyFile();
-            return cache;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Command.run(command);
+        assertThat(cache).isNotEmptyFile();
+        return cache;
     }
 }

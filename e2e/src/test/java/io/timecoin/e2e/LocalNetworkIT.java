@@ -12,21 +12,16 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.local.SupervisorProcess;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The default network of four masternodes is upgraded; {@link TourIT} has the ways in which it breaks and heals. */
-@Execution(ExecutionMode.CONCURRENT)
 class LocalNetworkIT {
     private static final int MASTERNODES = 4;
 
@@ -37,10 +32,7 @@ class LocalNetworkIT {
     LocalNetworkIT(@TempDir Path folder) {
         this.folder = folder;
         timenet = new Timenet(folder);
-        nodes =
-                IntStream.range(0, MASTERNODES)
-                        .mapToObj(slot -> new Node(timenet.rpc(slot)))
-                        .toList();
+        nodes = timenet.nodes(MASTERNODES);
     }
 
     @BeforeEach
@@ -54,25 +46,18 @@ class LocalNetworkIT {
     }
 
     @Test
-    void upgradesInWavesUnderLoadAndTakesItBackOnRequest() throws Exception {
+    void anUpgradeUnderLoadSurvivesItsSupervisorAndIsRolledBackOnRequest() throws Exception {
         long before = nodes.getFirst().height();
+        Path upgraded = sameFileWithImage("time-node:1.2.1");
 
-        Timenet.Answer load =
-                timenet.beside(
-                        () ->
-                                assertThat(
-                                                timenet.run("upgrade", "--image", "time-node:1.2.1")
-                                                        .succeeded()
-                                                        .output())
-                                        .contains("RolloutComplete"),
-                        "load",
-                        "--rate",
-                        "20",
-                        "--seconds",
-                        "60");
+        Load.during(
+                timenet.start(Load.arguments(20)),
+                () -> {
+                    startAnUpgradeAndKillTheSupervisor();
+                    assertThat(timenet.run("up", upgraded.toString()).succeeded().output())
+                            .contains("RolloutComplete");
+                });
 
-        // A load ends well when every payment was kept and none was made twice.
-        assertThat(load.succeeded().output()).containsPattern("lost +0");
         assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.1"));
         TimeNetworkStatus after = status();
         assertThat(after.version()).isEqualTo("1.2.1");
@@ -106,28 +91,17 @@ class LocalNetworkIT {
         }
     }
 
-    @Test
-    void aRolloutGoesOnWhenItsSupervisorIsKilledInTheMiddle() throws Exception {
-        Process upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
+    private void startAnUpgradeAndKillTheSupervisor() {
+        RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
         Eventually.await(
                 "a masternode with the new version",
                 () -> nodes.stream().anyMatch(node -> node.version().equals("1.2.1")));
-        // The process itself would close what it has printed.
-        upgrade.toHandle().destroy();
-        upgrade.waitFor();
-        assertThat(upgrade.getInputStream())
-                .asString(StandardCharsets.UTF_8)
+        assertThat(upgrade.terminate().output())
                 .contains("it goes on in the background", "timenet status --watch -n testnet");
         ProcessHandle supervisor = supervisor().orElseThrow();
         assertThat(supervisor.destroyForcibly()).isTrue();
         Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
         assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
-
-        Path file = sameFileWithImage("time-node:1.2.1");
-        timenet.run("up", file.toString()).succeeded();
-
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.1"));
-        assertOneHash();
     }
 
     private TimeNetworkStatus status() {

@@ -1,12 +1,12 @@
 package io.timecoin.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.cloud.tools.jib.api.Containerizer;
 import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.RegistryImage;
+import com.google.cloud.tools.jib.api.TarImage;
 import com.google.cloud.tools.jib.api.buildplan.Platform;
 import com.sun.net.httpserver.BasicAuthenticator;
 import com.sun.net.httpserver.HttpContext;
@@ -72,25 +72,19 @@ final class LoopbackRegistry implements AutoCloseable {
 
     private static Path ownCertificate(Path folder) throws IOException {
         Path store = folder.resolve("registry-" + UUID.randomUUID() + ".p12");
-        Process keytool =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                        .toString(),
-                                "-genkeypair",
-                                "-alias",
-                                "registry",
-                                "-keyalg",
-                                "EC",
-                                "-dname",
-                                "CN=localhost",
-                                "-keystore",
-                                store.toString(),
-                                "-storepass",
-                                PASSWORD)
-                        .redirectErrorStream(true)
-                        .start();
-        String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(store).as("what keytool makes, which said: %s", said).exists();
+        Command.run(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-genkeypair",
+                "-alias",
+                "registry",
+                "-keyalg",
+                "EC",
+                "-dname",
+                "CN=localhost",
+                "-keystore",
+                store.toString(),
+                "-storepass",
+                PASSWORD);
         return store;
     }
 
@@ -111,9 +105,13 @@ final class LoopbackRegistry implements AutoCloseable {
 
     /** Pushes an image that says it has a Java, for others to stand on, and gives its name. */
     String pushJava() throws Exception {
+        return pushBase(Jib.fromScratch());
+    }
+
+    /** Pushes a base image for this machine's architecture, and returns its name. */
+    String pushBase(JibContainerBuilder base) throws Exception {
         String java = address() + "/java:25";
-        Jib.fromScratch()
-                .setPlatforms(Set.of(new Platform(Processor.here().label(), "linux")))
+        base.setPlatforms(Set.of(new Platform(Processor.here().label(), "linux")))
                 .addEnvironmentVariable("JAVA_VERSION", "25")
                 .containerize(
                         Containerizer.to(RegistryImage.named(java))
@@ -121,7 +119,17 @@ final class LoopbackRegistry implements AutoCloseable {
         return java;
     }
 
-    /** The same behind an OCI index that also lists an attestation, as BuildKit writes it. */
+    /** Pulls an image into an archive under the same name. */
+    void pull(String image, Path archive) throws Exception {
+        Jib.from(RegistryImage.named(image))
+                .setPlatforms(Set.of(new Platform(Processor.here().label(), "linux")))
+                .containerize(
+                        Containerizer.to(TarImage.at(archive).named(image))
+                                .setBaseImageLayersCache(archive.resolveSibling("pulled-layers"))
+                                .setAllowInsecureRegistries(true));
+    }
+
+    /** As {@link #pushJava}, behind an OCI index that also lists an attestation, as BuildKit writes it. */
     String pushJavaIndex() throws Exception {
         pushJava();
         Content image = Objects.requireNonNull(contents.get("/v2/java/manifests/25"));

@@ -98,17 +98,6 @@ record NodeProcess(NodeFolder folder) {
     }
 
     static int exitCode(String... command) {
-        try {
-            return new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
+        return new RunningCommand(new ProcessBuilder(command)).finish().exitCode();
     }
 }

@@ -77,7 +77,7 @@ class RecoveryIT {
         StateFiles.deleteTree(node(masternode).data());
     }
 
-    private Timenet.Answer byHand(String masternode, int slot) {
+    private CommandResult byHand(String masternode, int slot) {
         return timenet.run(
                         "recover",
                         "--lost=" + LOST,

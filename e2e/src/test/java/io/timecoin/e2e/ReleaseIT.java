@@ -1,16 +1,13 @@
 package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.timecoin.cli.machine.Directories;
 import io.timecoin.cli.machine.Networks;
 import io.timecoin.cli.machine.PortClaim;
 import io.timecoin.cli.machine.Processes;
 import io.timecoin.crds.v1alpha1.ImageReference;
-import io.timecoin.node.status.NodeStatus;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.ImageBuild;
 import io.timecoin.timenet.image.ImageStore;
@@ -19,7 +16,6 @@ import io.timecoin.timenet.image.Training;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,45 +26,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code timenet release} makes, used where neither a JDK nor the checkout is to be found. */
-@Order(1)
+@Order(2)
 class ReleaseIT {
-    private static final String RELEASED = Host.GIVEN + "time-node.deb";
-    private static final String NEXT = Host.GIVEN + "next.deb";
-
-    /** Whether a block comes within its slot is a matter of time, so only a machine with nothing else to do can tell. */
-    private static final boolean IS_IDLE = Boolean.getBoolean("machine.idle");
-
     @TempDir static Path folder;
 
-    private static Path dist = Path.of("dist");
-    private static String registry = "";
-    private static JsonNode nodeIndex = MissingNode.getInstance();
-    private static JsonNode nodeConfig = MissingNode.getInstance();
+    private final CurrentRelease release = CurrentRelease.get();
 
     @BeforeAll
-    static void release() throws Exception {
-        dist = folder.resolve("dist");
-        try (LoopbackRegistry images = new LoopbackRegistry(folder)) {
-            registry = images.address() + "/time";
-            String base = images.pushJava();
-            new Timenet(folder)
-                    .release("--output", dist.toString(), "--registry", registry, "--base", base)
-                    .succeeded();
-            nodeIndex = images.manifest("time/time-node", "1.2.0").orElseThrow();
-            String digest = nodeIndex.at("/manifests/0/digest").asText();
-            JsonNode node = images.manifest("time/time-node", digest).orElseThrow();
-            nodeConfig =
-                    images.blob("time/time-node", node.at("/config/digest").asText()).orElseThrow();
-        }
+    static void unpack() throws IOException {
         Path unpacked = Files.createDirectories(folder.resolve("unpacked"));
-        Command.run("tar", "-xzf", only(".tar.gz"), "-C", unpacked.toString());
+        Command.run(
+                "tar",
+                "-xzf",
+                CurrentRelease.get().file(".tar.gz").toString(),
+                "-C",
+                unpacked.toString());
     }
 
     @Test
     void checksumsHoldForAllFiles() throws IOException {
         String checked =
                 Command.run(
-                        "sh", "-c", "cd \"$0\" && sha256sum --check SHA256SUMS", dist.toString());
+                        "sh",
+                        "-c",
+                        "cd \"$0\" && sha256sum --check SHA256SUMS",
+                        release.dist().toString());
 
         assertThat(checked.lines())
                 .hasSizeGreaterThanOrEqualTo(2)
@@ -139,23 +121,11 @@ class ReleaseIT {
                 .doesNotContain("AOTCache");
     }
 
-    /** As upgrade.md describes it. The earlier release is this one with another JVM flag, which makes it another build. */
+    /** As upgrade.md describes it. */
     @Test
     void aNetworkOfAnEarlierArchiveIsUpgradedAndOutlivesIt(@TempDir Path home) throws IOException {
         Path current = folder.resolve("unpacked/time-1.2.0");
-        Path earlier = home.resolve("time-1.0.0");
-        Command.run("cp", "-R", current.toString(), earlier.toString());
-        Path root = earlier.resolve("lib/time-coin");
-        Files.writeString(
-                root.resolve("node-image/node/target/jvm.options"),
-                "-Dearlier=true\n",
-                StandardOpenOption.APPEND);
-        new ImageBuild(
-                        new ImageStore(Directories.of(Map.of(), home).images()),
-                        Distribution.ofCheckout(root),
-                        Training.NONE,
-                        Clock.systemUTC())
-                .build(ImageReference.parse("time-node:1.0.0"), Map.of());
+        Path earlier = earlierArchive(current, home);
         Path manifest =
                 Files.writeString(
                         home.resolve("network.yaml"),
@@ -164,7 +134,7 @@ class ReleaseIT {
                         kind: TimeNetwork
                         metadata: {name: testnet}
                         spec:
-                          image: time-node:1.0.0
+                          image: time-node:1.1.0
                           chain: {network: Testnet, blockInterval: 1s}
                           masternodes: [{name: gold, tier: Gold, replicas: 3}]
                           rollout: {strategy: AllAtOnce}
@@ -197,6 +167,28 @@ class ReleaseIT {
         }
     }
 
+    /** The programs of the previous release in this archive's layout: its own archive would take minutes more to build. */
+    private static Path earlierArchive(Path current, Path home) throws IOException {
+        Path previous = PreviousRelease.require().checkout();
+        Path earlier = home.resolve("time-" + PreviousRelease.VERSION);
+        Command.run("cp", "-R", current.toString(), earlier.toString());
+        Path root = earlier.resolve("lib/time-coin");
+        for (String part : Distribution.PRODUCT) {
+            Command.run("rm", "-r", root.resolve(part).toString());
+            Command.run(
+                    "cp", "-R", previous.resolve(part).toString(), root.resolve(part).toString());
+        }
+        Files.writeString(root.resolve(".timenet/version"), PreviousRelease.VERSION);
+        Files.writeString(root.resolve(".timenet/commit"), PreviousRelease.COMMIT);
+        new ImageBuild(
+                        new ImageStore(Directories.of(Map.of(), home).images()),
+                        Distribution.ofCheckout(root),
+                        Training.NONE,
+                        Clock.systemUTC())
+                .build(ImageReference.parse(PreviousRelease.NODE_IMAGE), Map.of());
+        return earlier;
+    }
+
     @Test
     void everyCommandHasAManPage() throws IOException {
         Path pages = folder.resolve("unpacked/time-1.2.0/share/man/man1");
@@ -212,7 +204,7 @@ class ReleaseIT {
     void theDebianPackageBringsAServiceAndKeepsItsKeys() throws IOException {
         Path debian = folder.resolve("debian");
         String unpack = "mkdir \"$1\" && cd \"$1\" && ar x \"$0\" && tar -xzf control.tar.gz";
-        Command.run("sh", "-c", unpack, only(".deb"), debian.toString());
+        Command.run("sh", "-c", unpack, release.file(".deb").toString(), debian.toString());
 
         assertThat(debian.resolve("control"))
                 .content()
@@ -229,83 +221,9 @@ class ReleaseIT {
                 .noneMatch(path -> path.startsWith("./etc/"));
     }
 
-    /** The life of a package: a chain of four hosts is upgraded under way, and one of them goes back and leaves. */
-    @Test
-    void hostsAreUpgradedOneAfterTheOtherWhileBlocksCome(@TempDir Path own) throws IOException {
-        Path packages = packages(own);
-
-        try (HostNetwork network = new HostNetwork()) {
-            network.start(packages, RELEASED);
-            network.awaitSchedule();
-            long missed = network.missedSlots();
-            for (Host host : network.hosts()) {
-                NodeStatus before = host.status().orElseThrow();
-                host.install(NEXT);
-                network.awaitBack(host, before);
-                assertThat(host.starts()).as("starts of the node of %s", host.name()).isEqualTo(2);
-                network.awaitBlock();
-            }
-            if (IS_IDLE) {
-                assertThat(network.missedSlots()).isEqualTo(missed);
-            }
-
-            Host left = network.hosts().getLast();
-            NodeStatus before = left.status().orElseThrow();
-            left.install(RELEASED);
-            network.awaitBack(left, before);
-            long starts = left.starts();
-            left.installWithoutRestarts(NEXT);
-            assertThat(left.starts()).as("starts under a forbidding policy-rc.d").isEqualTo(starts);
-            left.run("apt-get", "purge", "--yes", "time-node");
-
-            assertThat(left.run("ls", "/etc/time", "/var/lib/time"))
-                    .contains("key.pem", "node.yaml", "chain");
-        }
-    }
-
-    /** Once, or as often as the system property owners.rounds says. */
-    @Test
-    void threeOwnersUpgradeAtOneMomentAndKeepTheQuorum(@TempDir Path own) throws IOException {
-        try (ThreeOwners owners = new ThreeOwners(own, packages(own))) {
-            owners.start(RELEASED);
-            long missed = owners.chain().missedSlots();
-
-            for (int round = 1; round <= Integer.getInteger("owners.rounds", 1); round++) {
-                owners.upgrade("time-node:1.2." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
-
-                if (IS_IDLE) {
-                    assertThat(owners.chain().missedSlots())
-                            .as("missed slots after round %d", round)
-                            .isEqualTo(missed);
-                }
-            }
-        }
-    }
-
-    /** A folder for hosts, with the package and the same as a later version. */
-    private static Path packages(Path parent) throws IOException {
-        assumeThat(Host.missing())
-                .as("what hosts of a test need, and this machine lacks")
-                .isEmpty();
-        Path packages = Files.createDirectories(parent.resolve("packages"));
-        Files.copy(Path.of(only(".deb")), packages.resolve("time-node.deb"));
-        Command.run(
-                "sh",
-                "-ec",
-                """
-                cd "$0"; cp time-node.deb "$1"; mkdir control; cd control
-                ar x ../time-node.deb control.tar.gz; tar -xzf control.tar.gz; rm control.tar.gz
-                sed -i "s/^Version: .*/Version: $2/" control; tar -czf control.tar.gz ./*; ar r "../$1" control.tar.gz
-                """,
-                packages.toString(),
-                "next.deb",
-                "1.2.1");
-        return packages;
-    }
-
     @Test
     void oneNameLeadsToTheImageOfEachProcessor() {
-        JsonNode image = nodeIndex.at("/manifests/0");
+        JsonNode image = release.nodeIndex().at("/manifests/0");
 
         assertThat(image.at("/platform/os").asText()).isEqualTo("linux");
         assertThat(image.at("/platform/architecture").asText()).isIn("amd64", "arm64");
@@ -314,7 +232,7 @@ class ReleaseIT {
 
     @Test
     void aNodeOfTheImageReportsTheVersionThatANetworkAsksFor() {
-        assertThat(nodeConfig.at("/config/Env").valueStream().map(JsonNode::asText))
+        assertThat(release.nodeConfig().at("/config/Env").valueStream().map(JsonNode::asText))
                 .contains("TIME_VERSION=1.2.0");
     }
 
@@ -337,14 +255,5 @@ class ReleaseIT {
         bare.environment().put("PATH", "/usr/bin:/bin");
         bare.environment().put("HOME", home.toString());
         return bare;
-    }
-
-    private static String only(String ending) throws IOException {
-        try (var files = Files.list(dist)) {
-            return files.map(Path::toString)
-                    .filter(name -> name.endsWith(ending))
-                    .findFirst()
-                    .orElseThrow();
-        }
     }
 }

@@ -14,65 +14,102 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The default network as a release left it on a machine: it goes on with this build, and so does its wallet. */
+/**
+ * This build opens the network and the wallet that a release stored. The stored image tag is built from this checkout;
+ * {@link UpgradeIT} runs the code of the previous release.
+ */
 class ReleasedNetworkIT {
-    private static final int MASTERNODES = 4;
-    private static final String BLOCK_40 =
-            "b0e114bd63f6b33a60b951765a09249bafaedb5d17fe3b762fd924941b71dedc";
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
-    @TempDir private static Path folder = Path.of("");
-    private static Timenet timenet = new Timenet(folder);
+    /** What a release stored: a block's height and hash, and the wallet's balance in TIME and its number of coins. */
+    record Stored(
+            String commit,
+            String version,
+            int masternodes,
+            long height,
+            String hash,
+            String balance,
+            int coins) {}
 
-    @BeforeAll
-    static void bringUp() throws IOException {
+    private final Path folder;
+    private final Timenet timenet;
+
+    ReleasedNetworkIT(@TempDir Path folder) {
+        this.folder = folder;
         timenet = new Timenet(folder);
-        timenet.restoreReleased();
-        timenet.resume().succeeded();
     }
 
-    @AfterAll
-    static void takeDown() {
+    static List<Stored> releases() {
+        return List.of(
+                new Stored(
+                        "a6201c6",
+                        "1.0.0",
+                        4,
+                        40,
+                        "b0e114bd63f6b33a60b951765a09249bafaedb5d17fe3b762fd924941b71dedc",
+                        "498.99130821",
+                        3),
+                new Stored(
+                        "0f7cba31",
+                        "1.1.0",
+                        5,
+                        41,
+                        "0191649078d8db30817fb3954d76d859fa83169cd51d12a5b1b85a29d676da4c",
+                        "487.4875",
+                        1));
+    }
+
+    @AfterEach
+    void takeDown() {
         timenet.down();
     }
 
-    @Test
-    void itRunsWithEveryConnectionOnceOneHeightAndOneHash() {
+    @ParameterizedTest
+    @MethodSource("releases")
+    void theNetworkRunsAndItsWalletPays(Stored stored) throws IOException {
+        timenet.restoreReleased(stored.commit());
+        timenet.resume().succeeded();
+
+        assertEveryConnectionOnceAndOneHash(stored);
+        assertTheWalletPaysFromItsCoins(stored);
+    }
+
+    private void assertEveryConnectionOnceAndOneHash(Stored stored) {
+        int masternodes = stored.masternodes();
         TimeNetworkStatus status = requireNonNull(timenet.status().getStatus());
         ConnectionCounts connections = requireNonNull(status.connections());
-        List<Node> nodes =
-                IntStream.range(0, MASTERNODES)
-                        .mapToObj(slot -> new Node(timenet.rpc(slot)))
-                        .toList();
+        List<Node> nodes = timenet.nodes(masternodes);
 
         assertThat(status.phase()).isEqualTo(Phase.RUNNING);
-        assertThat(connections.established()).isEqualTo(6);
+        assertThat(connections.established()).isEqualTo(masternodes * (masternodes - 1) / 2);
         assertThat(connections.duplicate()).isZero();
-        assertThat(requireNonNull(status.masternodes()).ready()).isEqualTo(MASTERNODES);
+        assertThat(requireNonNull(status.masternodes()).ready()).isEqualTo(masternodes);
         JsonNode info = nodes.getFirst().get("/consensus_info").orElseThrow();
-        assertThat(info.path("active_masternodes").asInt()).isEqualTo(MASTERNODES);
-        assertThat(info.path("connected_peers").asInt()).isEqualTo(MASTERNODES - 1);
+        assertThat(info.path("active_masternodes").asInt()).isEqualTo(masternodes);
+        assertThat(info.path("connected_peers").asInt()).isEqualTo(masternodes - 1);
         Eventually.await("one hash at one height", () -> Node.agree(nodes));
-        assertThat(timenet.run("upgrade", "--image", "time-node:1.0.0").succeeded().output())
+        assertThat(
+                        timenet.run("upgrade", "--image", "time-node:" + stored.version())
+                                .succeeded()
+                                .output())
                 .contains("nothing to do");
     }
 
-    @Test
-    void itsWalletPaysFromTheCoinsThatItHeld() throws IOException {
+    private void assertTheWalletPaysFromItsCoins(Stored stored) throws IOException {
         String passphrase =
                 "--passphrase-file="
                         + Files.writeString(folder.resolve("passphrase"), "released-main\n");
-        assertThat(json("get-block-hash", "40").textValue()).isEqualTo(BLOCK_40);
+        assertThat(json("get-block-hash", Long.toString(stored.height())).textValue())
+                .isEqualTo(stored.hash());
         JsonNode held = json("wallet", "balance", passphrase);
-        assertThat(held.path("balance").decimalValue()).isEqualByComparingTo("498.99130821");
-        assertThat(held.path("coins").intValue()).isEqualTo(3);
+        assertThat(held.path("balance").decimalValue()).isEqualByComparingTo(stored.balance());
+        assertThat(held.path("coins").intValue()).isEqualTo(stored.coins());
         String own = timenet.cli("wallet", "new-address", passphrase).succeeded().output().strip();
 
         JsonNode sent = json("send", own, "400", passphrase);
@@ -84,7 +121,7 @@ class ReleasedNetworkIT {
     }
 
     /** What a command of {@code time-cli} answers to programs. */
-    private static JsonNode json(String... command) throws IOException {
+    private JsonNode json(String... command) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.add("--output=json");
         return JSON.readTree(timenet.cli(arguments.toArray(String[]::new)).succeeded().output());

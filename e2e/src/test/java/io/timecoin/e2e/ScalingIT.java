@@ -44,15 +44,11 @@ class ScalingIT {
 
     @Test
     void growsFromFourToSixAndShrinksBackUnderLoad() {
-        Timenet.Answer load =
-                timenet.beside(this::growAndShrink, "load", "--rate", "5", "--seconds", "90");
-
-        // A load ends well when every payment is final and in a block, and none was made twice.
-        assertThat(load.succeeded().output()).containsPattern("lost +0");
+        Load.during(timenet.start(Load.arguments(5)), this::growAndShrink);
     }
 
     private void growAndShrink() {
-        Timenet.Answer grown = timenet.run("up", replicas(2).toString()).succeeded();
+        CommandResult grown = timenet.run("up", replicas(2).toString()).succeeded();
 
         assertThat(grown.output())
                 .contains("MasternodeJoined: bronze-1 is a masternode")
@@ -60,7 +56,7 @@ class ScalingIT {
         assertThat(chain().members()).isEqualTo(6);
         assertThat(chain().quorum()).isEqualTo(4);
 
-        Timenet.Answer shrunk = timenet.run("up", replicas(1).toString()).succeeded();
+        CommandResult shrunk = timenet.run("up", replicas(1).toString()).succeeded();
 
         assertThat(shrunk.output())
                 .contains("MasternodeLeft: free-1 is no masternode any more")
@@ -89,13 +85,12 @@ class ScalingIT {
     }
 
     @Test
-    void goesOnWhenTheSupervisorIsKilledWhileAMasternodeJoins() throws Exception {
-        Process up = timenet.start("up", replicas(2).toString());
+    void goesOnWhenTheSupervisorIsKilledWhileAMasternodeJoins() {
+        RunningCommand up = timenet.start("up", replicas(2).toString());
         Eventually.await("a masternode that joins", () -> status().scaling() != null);
         ProcessHandle supervisor = supervisor().orElseThrow();
         assertThat(supervisor.destroyForcibly()).isTrue();
-        up.destroy();
-        up.waitFor();
+        up.terminate();
         Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
 
         timenet.run("up", replicas(2).toString()).succeeded();

@@ -1,8 +1,10 @@
 package io.timecoin.e2e;
 
 import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.machine.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.container.ImageArchives;
+import io.timecoin.timenet.container.JavaRuntime;
 import io.timecoin.timenet.local.ImageSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,8 +49,37 @@ public final class SharedImages {
         return OfNodes.FOLDER;
     }
 
+    private static final class OfProduct {
+        private static final List<Path> ARCHIVES =
+                List.of(
+                        archive("time-node:1.2.0", Map.of()),
+                        archive("time-operator:1.2.0", Map.of()));
+    }
+
+    /** The archives of {@code time-node:1.2.0} and {@code time-operator:1.2.0}. */
+    public static List<Path> productArchives() {
+        return OfProduct.ARCHIVES;
+    }
+
     /** Builds the archive of a container image. */
     public static synchronized Path archive(String image, Map<String, String> settings) {
         return new ImageArchives(machine()).build(ImageReference.parse(image), settings);
+    }
+
+    /** Gives a test that builds images of its own the Java runtime and the trained caches, which take most of a build's time. */
+    static void copyCachesTo(Timenet timenet) throws IOException {
+        productArchives();
+        timenet.copyImages(ofNodes(), ".caches");
+        JavaRuntime runtime = javaRuntime();
+        for (String name : StateFiles.names(runtime.work())) {
+            if (name.startsWith(runtime.home().getFileName().toString())) {
+                timenet.copyImages(folder(), ".containers/" + name);
+            }
+        }
+    }
+
+    /** The Java runtime of container images. */
+    static synchronized JavaRuntime javaRuntime() throws IOException {
+        return JavaRuntime.linkedIn(folder().resolve(".containers"), machine().terminal()::say);
     }
 }

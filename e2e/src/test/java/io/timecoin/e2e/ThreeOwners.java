@@ -143,10 +143,8 @@ final class ThreeOwners implements AutoCloseable {
                         () -> joiner.run("upgrade", "--image", image).succeeded(),
                         () -> host.install(packaged));
 
-        Timenet.Answer load =
-                founder.beside(() -> Command.atOnce(upgrades), "load", "--rate=10", "--seconds=45");
+        Load.during(founder.start(Load.arguments(10)), () -> Command.atOnce(upgrades));
 
-        assertThat(load.succeeded().output()).containsPattern("lost +0");
         Eventually.await("the restart of the host", () -> host.starts() > starts);
         awaitAll();
         assertQuorumStayed(began);

@@ -1,29 +1,21 @@
 package io.timecoin.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.timecoin.cli.machine.Directories;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.timecli.TimeCli;
 import io.timecoin.tools.release.Release;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The packaged {@code timenet} with folders of its own, so that a test sees nothing of this machine's networks. */
@@ -35,9 +27,6 @@ public final class Timenet {
     private static final int FIRST_BASE = 20_000;
 
     private static final int LAST_BASE = 32_700;
-
-    /** Far more than any command takes on a busy machine. */
-    private static final long LIMIT_MINUTES = 10;
 
     private final Path folder;
 
@@ -59,13 +48,15 @@ public final class Timenet {
         useImages(SharedImages.ofNodes());
     }
 
-    /** What a command said and how it ended. */
-    public record Answer(int exitCode, String output) {
-        /** Fails the test if the command did not end well. */
-        public Answer succeeded() {
-            assertThat(exitCode).as("exit code of a command that said:\n%s", output).isZero();
-            return this;
-        }
+    /** One for {@code --on}, with the archives and the kubeconfig of the tests' cluster. */
+    public static Timenet forClusters(Path folder) {
+        Timenet timenet = new Timenet(folder);
+        Directories shared = SharedImages.machine().directories();
+        link(
+                timenet.images().resolveSibling("archives"),
+                shared.images().resolveSibling("archives"));
+        link(timenet.directories().clusters(), shared.clusters());
+        return timenet;
     }
 
     /** A page of the manual. */
@@ -83,14 +74,24 @@ public final class Timenet {
         return "http://127.0.0.1:" + (portBase() + 1 + slot);
     }
 
+    /** The masternodes in the first slots. */
+    List<Node> nodes(int count) {
+        return IntStream.range(0, count).mapToObj(slot -> new Node(rpc(slot))).toList();
+    }
+
+    /** The option that gives a new network this test's ports. */
+    String portOption() {
+        return "--port-base=" + portBase();
+    }
+
     /** Brings up the default network, with the images that all tests share. */
-    Answer up() {
+    CommandResult up() {
         useImages(SharedImages.ofNodes());
-        return run("up", testnet().toString(), "--port-base", Integer.toString(portBase()));
+        return run("up", testnet().toString(), portOption());
     }
 
     /** Joins the chain of another network of this machine with one masternode. */
-    Answer join(String joinString, String tier) {
+    CommandResult join(String joinString, String tier) {
         useImages(SharedImages.ofNodes());
         return run(
                 "join",
@@ -98,118 +99,91 @@ public final class Timenet {
                 "--masternodes=1",
                 "--tier=" + tier,
                 "--network=testnet",
-                "--port-base=" + portBase(),
+                portOption(),
                 "--file=" + folder.resolve("joined.yaml"));
     }
 
     /** Resumes the network in these folders as it is, with the image that it names. */
-    Answer resume() {
+    CommandResult resume() {
         useImages(SharedImages.ofNodes());
         return run("up");
     }
 
     /** Lays down what a release left in these folders: a network, and a wallet that has coins in it. */
-    void restoreReleased() throws IOException {
+    void restoreReleased(String commit) throws IOException {
         Path archive =
-                Launcher.HOME.resolve("node-image/node/src/test/resources/released/a6201c6.tar.gz");
-        Process tar =
-                new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", folder.toString())
-                        .redirectErrorStream(true)
-                        .start();
-        assertThat(end(tar, _ -> {}).exitCode()).isZero();
+                Launcher.HOME.resolve(
+                        "node-image/node/src/test/resources/released/" + commit + ".tar.gz");
+        Command.run("tar", "-xzf", archive.toString(), "-C", folder.toString());
         Files.writeString(stateFolder().resolve("ports.json"), "{\"base\": " + portBase() + "}");
     }
 
     /** Runs a command to its end. */
-    public Answer run(String... arguments) {
-        return end(start(arguments), _ -> {});
+    public CommandResult run(String... arguments) {
+        return start(arguments).finish();
+    }
+
+    /** Runs another program to its end, with this test's folders. */
+    CommandResult run(ProcessBuilder program) {
+        return start(program).finish();
     }
 
     private void useImages(Path shared) {
+        link(images(), shared);
+    }
+
+    private static void link(Path link, Path folder) {
         try {
-            if (!Files.exists(images())) {
-                Files.createDirectories(images().getParent());
-                Files.createSymbolicLink(images(), shared);
+            if (!Files.exists(link)) {
+                Files.createDirectories(link.getParent());
+                Files.createSymbolicLink(link, Files.createDirectories(folder));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Copies a folder of another image store into this test's own, with the file times that trained caches depend on. */
+    void copyImages(Path store, String part) throws IOException {
+        Path copy = images().resolve(part);
+        Files.createDirectories(copy.getParent());
+        Command.run("cp", "-Rp", store.resolve(part).toString(), copy.toString());
     }
 
     /** Makes a release, with the Java that other tests have linked for images. */
-    Answer release(String... arguments) {
+    CommandResult release(String... arguments) {
         useImages(SharedImages.folder());
-        return end(start(Release.class, arguments), _ -> {});
+        return start(Release.class, arguments).finish();
     }
 
     /** Runs a command of {@code time-cli} to its end. */
-    Answer cli(String... arguments) {
-        return end(start(TimeCli.class, arguments), _ -> {});
-    }
-
-    /** Runs {@code timenet load} to its end; something else is done once it pays. */
-    public Answer beside(Runnable other, String... load) {
-        Process process = start(load);
-        CompletableFuture<Void> pays = new CompletableFuture<>();
-        CompletableFuture<Answer> answer =
-                CompletableFuture.supplyAsync(
-                        () -> end(process, line -> completeIf(line.startsWith("paying"), pays)),
-                        Thread::startVirtualThread);
-        CompletableFuture.anyOf(pays, answer).join();
-        other.run();
-        return answer.join();
-    }
-
-    private static void completeIf(boolean condition, CompletableFuture<Void> future) {
-        if (condition) {
-            future.complete(null);
-        }
-    }
-
-    private static Answer end(Process process, Consumer<String> lines) {
-        StringBuilder output = new StringBuilder();
-        try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                output.append(line).append('\n');
-                lines.accept(line);
-            }
-            assertThat(process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES))
-                    .as("%s ended", process.info().commandLine().orElse("the command"))
-                    .isTrue();
-            return new Answer(process.exitValue(), output.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
+    CommandResult cli(String... arguments) {
+        return start(TimeCli.class, arguments).finish();
     }
 
     /** Starts a command and does not wait for it. */
-    public Process start(String... arguments) {
+    public RunningCommand start(String... arguments) {
         return start(io.timecoin.timenet.Timenet.class, arguments);
     }
 
-    private Process start(Class<?> program, String[] arguments) {
+    private RunningCommand start(Class<?> program, String[] arguments) {
         List<String> command = new ArrayList<>(prefix);
         command.addAll(Launcher.command(program));
         command.addAll(List.of(arguments));
         return start(new ProcessBuilder(command));
     }
 
-    private Process start(ProcessBuilder builder) {
-        builder.redirectErrorStream(true);
-        builder.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
-        builder.environment().put("XDG_DATA_HOME", folder.resolve("data").toString());
-        try {
-            return builder.start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private RunningCommand start(ProcessBuilder builder) {
+        builder.environment().putAll(directories().asEnvironment());
+        return new RunningCommand(builder);
+    }
+
+    private Directories directories() {
+        return new Directories(folder.resolve("state"), folder.resolve("data"));
     }
 
     /** Runs a line as a reader of the manual types it in a checkout, which is built. */
-    Answer shell(String line) {
+    CommandResult shell(String line) {
         Path checkout = folder.resolve("checkout");
         try {
             if (!Files.exists(checkout)) {
@@ -222,12 +196,9 @@ public final class Timenet {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        ProcessBuilder shell =
-                new ProcessBuilder("bash", "-c", line)
-                        .directory(checkout.toFile())
-                        .redirectInput(Redirect.from(new File("/dev/null")));
+        ProcessBuilder shell = new ProcessBuilder("bash", "-c", line).directory(checkout.toFile());
         shell.environment().put("TIME_WALLET_PASSPHRASE", "of a test");
-        return end(start(shell), _ -> {});
+        return run(shell);
     }
 
     /** The real one would build the project first, which is being built. */
@@ -246,11 +217,11 @@ public final class Timenet {
 
     /** The folder in which the state of the network stands. */
     Path stateFolder() {
-        return folder.resolve("state/timenet/networks/testnet");
+        return directories().networks().resolve("testnet");
     }
 
     private Path images() {
-        return folder.resolve("data/timenet/images");
+        return directories().images();
     }
 
     /** Takes the network down. */

@@ -58,7 +58,7 @@ class TourIT {
             Eventually.await("what is shown for " + where, () -> missing(command).isEmpty());
             return;
         }
-        Timenet.Answer answer = run(command);
+        CommandResult answer = run(command);
         int exitCode = command.output().contains("RolloutFailed") ? 1 : 0;
         assertThat(answer.exitCode())
                 .as("%s says:\n%s", where, answer.output())
@@ -68,7 +68,7 @@ class TourIT {
                 .isEmpty();
     }
 
-    private Timenet.Answer run(PageCommand command) {
+    private CommandResult run(PageCommand command) {
         return timenet.shell(here(command).text());
     }
 
@@ -77,7 +77,7 @@ class TourIT {
     }
 
     /** The lines that the page shows and the answer lacks, from the first one that is not there in its place. */
-    private List<String> missing(PageCommand command, Timenet.Answer answer) {
+    private List<String> missing(PageCommand command, CommandResult answer) {
         List<String> shown =
                 here(command)
                         .output()

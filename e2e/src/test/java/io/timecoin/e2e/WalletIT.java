@@ -84,7 +84,7 @@ class WalletIT {
                 () -> json("./time-cli get-rules").path("inForce").asInt() >= 3);
 
         assertThat(json(join + "Free").path("fee").decimalValue()).isEqualByComparingTo("0.001");
-        Timenet.Answer again = timenet.shell(join + "Free");
+        CommandResult again = timenet.shell(join + "Free");
         assertThat(again.exitCode()).as(again.output()).isEqualTo(2);
 
         shell(join + "Bronze");
@@ -115,7 +115,7 @@ class WalletIT {
             Eventually.await(
                     "the founder to see it", () -> SharedChain.of(timenet.status()).isShared());
 
-            Timenet.Answer refused = timenet.run("down", "--data");
+            CommandResult refused = timenet.run("down", "--data");
             assertThat(refused.exitCode()).as(refused.output()).isEqualTo(1);
             assertThat(refused.output()).contains("a chain needs 3 voters", "--force");
             assertThat(timenet.status().getSpec().deregistered()).isFalse();

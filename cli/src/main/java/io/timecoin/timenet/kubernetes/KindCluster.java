@@ -51,7 +51,7 @@ public record KindCluster(Machine machine, String name, boolean zones) implement
 
     @Override
     public void start() {
-        if (runs()) {
+        if (isRunning()) {
             KIND.run(
                     "export",
                     "kubeconfig",
@@ -84,7 +84,7 @@ public record KindCluster(Machine machine, String name, boolean zones) implement
                 "3m");
     }
 
-    private boolean runs() {
+    public boolean isRunning() {
         return KIND.run("get", "clusters").lines().anyMatch(name::equals);
     }
 

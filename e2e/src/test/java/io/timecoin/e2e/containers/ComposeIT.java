@@ -12,6 +12,7 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.e2e.Command;
 import io.timecoin.e2e.Eventually;
 import io.timecoin.e2e.Node;
+import io.timecoin.e2e.RunningCommand;
 import io.timecoin.e2e.Timenet;
 import io.timecoin.node.chain.Address;
 import java.io.IOException;
@@ -69,13 +70,11 @@ class ComposeIT {
     }
 
     /** Docker's plugin, or else the program of its own. */
-    private static List<String> program() throws IOException {
+    private static List<String> program() {
         if (Command.isThere("docker")
-                && new ProcessBuilder("docker", "compose", "version")
-                                .start()
-                                .onExit()
-                                .join()
-                                .exitValue()
+                && new RunningCommand(new ProcessBuilder("docker", "compose", "version"))
+                                .finish()
+                                .exitCode()
                         == 0) {
             return List.of("docker", "compose");
         }

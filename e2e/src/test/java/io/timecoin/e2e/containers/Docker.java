@@ -5,6 +5,7 @@ import io.timecoin.e2e.SharedImages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.testcontainers.DockerClientFactory;
 
@@ -27,7 +28,11 @@ final class Docker {
 
     /** Builds an image as {@code timenet image build --archive} does, and loads it. */
     static void load(String image) throws IOException {
-        try (InputStream content = Files.newInputStream(SharedImages.archive(image, Map.of()))) {
+        load(SharedImages.archive(image, Map.of()));
+    }
+
+    static void load(Path archive) throws IOException {
+        try (InputStream content = Files.newInputStream(archive)) {
             client().loadImageCmd(content).exec();
         }
     }

@@ -9,7 +9,9 @@ import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Volume;
 import io.timecoin.e2e.Command;
+import io.timecoin.e2e.CurrentRelease;
 import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.Node;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -205,6 +207,26 @@ class TestnetIT {
             assertThat(own.getMasternodes()).containsExactly("own-0", "own-1", "own-2");
             assertThat(own.getBalance(accounts.get(1))).isEqualByComparingTo("10001");
             assertThat(own.getLogs()).doesNotContain(own.getToken(), own.getRecoveryPhrase());
+        }
+    }
+
+    @Test
+    void theImageOfTheReleaseMakesBlocksAndPayments() throws IOException {
+        CurrentRelease release = CurrentRelease.get();
+        String image = release.image("time-testnet");
+        Docker.load(release.archive("time-testnet"));
+        try (TimeTestnetContainer released = new TimeTestnetContainer(image)) {
+            released.start();
+            Node node = new Node(released.getRpcUrl().toString().replaceAll("/$", ""));
+            long height = node.height();
+            String receiver = newAddress();
+
+            released.fund(receiver, BigDecimal.TEN);
+
+            assertThat(released.getBalance(receiver)).isEqualByComparingTo(BigDecimal.TEN);
+            Eventually.await("two more blocks", () -> node.height() >= height + 2);
+        } finally {
+            Docker.remove(image);
         }
     }
 

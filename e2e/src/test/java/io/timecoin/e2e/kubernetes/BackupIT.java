@@ -7,11 +7,13 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.timecoin.e2e.Timenet;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network loses all of its volumes, and goes on from what its schedule has saved. */
-@OnCluster(ClusterKind.SOURCE)
+@OnCluster(ClusterLayout.ONE_NODE)
+@Order(2)
 class BackupIT {
     private final TestCluster cluster;
     private final TestNetwork network;
@@ -20,7 +22,7 @@ class BackupIT {
     BackupIT(TestCluster cluster, @TempDir Path folder) {
         this.cluster = cluster;
         network = new TestNetwork(cluster);
-        timenet = new Timenet(folder);
+        timenet = Timenet.forClusters(folder);
     }
 
     @AfterEach
@@ -59,16 +61,6 @@ class BackupIT {
                 .isEqualToIgnoringWhitespace("true true true true");
         network.awaitHeight(height + 1);
         network.assertOneHash();
-        timenet.run(
-                        "load",
-                        "--rate",
-                        "2",
-                        "--seconds",
-                        "2",
-                        "--on",
-                        "source",
-                        "--namespace",
-                        network.namespace())
-                .succeeded();
+        timenet.run(network.withOptions("load", "--rate", "2", "--seconds", "2")).succeeded();
     }
 }

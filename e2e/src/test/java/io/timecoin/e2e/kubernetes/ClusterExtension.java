@@ -1,6 +1,5 @@
 package io.timecoin.e2e.kubernetes;
 
-import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -16,14 +15,13 @@ final class ClusterExtension
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        Optional<String> skipped = kind(context).skipped();
-        skipped.ifPresent(
-                reason -> System.err.println(context.getDisplayName() + " is skipped, " + reason));
-        return skipped.map(ConditionEvaluationResult::disabled)
-                .orElseGet(() -> ConditionEvaluationResult.enabled("a cluster can be made"));
+        ClusterLayout layout = layout(context);
+        return layout.provider()
+                .map(ConditionEvaluationResult::enabled)
+                .orElseGet(() -> ConditionEvaluationResult.disabled(layout.skipReason()));
     }
 
-    private static ClusterKind kind(ExtensionContext context) {
+    private static ClusterLayout layout(ExtensionContext context) {
         return context.getRequiredTestClass().getAnnotation(OnCluster.class).value();
     }
 
@@ -38,14 +36,14 @@ final class ClusterExtension
     }
 
     private static TestCluster cluster(ExtensionContext context) {
-        ClusterKind kind = kind(context);
+        ClusterLayout layout = layout(context);
         // One class needs workers, and they cost a third of a core for as long as they run.
         ExtensionContext owner =
-                switch (kind) {
-                    case SOURCE -> context.getRoot();
-                    case KIND -> context;
+                switch (layout) {
+                    case ONE_NODE -> context.getRoot();
+                    case THREE_ZONES -> context;
                 };
-        return owner.getStore(STORE).computeIfAbsent(kind, TestCluster::start, TestCluster.class);
+        return owner.getStore(STORE).computeIfAbsent(layout, TestCluster::start, TestCluster.class);
     }
 
     /** What a person would look at first. */

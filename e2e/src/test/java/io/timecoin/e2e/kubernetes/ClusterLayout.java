@@ -1,37 +1,34 @@
 package io.timecoin.e2e.kubernetes;
 
-import java.util.Arrays;
-import java.util.Locale;
+import java.util.List;
 import java.util.Optional;
 
-/** The clusters that tests make, by the names that {@value #VARIABLE} takes. */
-enum ClusterKind {
-    /** One node, compiled from Go modules: {@code e2e/cluster}. */
-    SOURCE("needs Linux, root and Go"),
-    /** A control plane and three workers in three zones, by {@code kind}. */
-    KIND("needs kind and docker in PATH");
+/** The clusters that tests ask for. {@value #VARIABLE} lists the providers that a run may use, such as {@code source,kind}. */
+enum ClusterLayout {
+    /** One node, shared by all tests of a run. */
+    ONE_NODE,
+    /** A control plane and three workers in three zones. */
+    THREE_ZONES;
 
-    /** Lists the clusters that this run may make, such as {@code source,kind}. */
     static final String VARIABLE = "E2E_CLUSTERS";
 
-    private final String needs;
-
-    ClusterKind(String needs) {
-        this.needs = needs;
+    /** Values of {@code timenet --on}, in order of preference. */
+    private List<String> providers() {
+        return switch (this) {
+            case ONE_NODE -> List.of("source", "kind");
+            case THREE_ZONES -> List.of("kind");
+        };
     }
 
-    /** Why tests on it do not run now; empty if they do. */
-    Optional<String> skipped() {
-        String allowed = Optional.ofNullable(System.getenv(VARIABLE)).orElse("");
-        boolean listed = Arrays.asList(allowed.split(",", -1)).contains(word());
-        return listed
-                ? Optional.empty()
-                : Optional.of(
-                        "no cluster: set %s=%s to run this (%s)"
-                                .formatted(VARIABLE, word(), needs));
+    /** The provider of such a cluster in this run; empty if there is none. */
+    Optional<String> provider() {
+        List<String> allowed = List.of(System.getenv().getOrDefault(VARIABLE, "").split(",", -1));
+        return providers().stream().filter(allowed::contains).findFirst();
     }
 
-    private String word() {
-        return name().toLowerCase(Locale.ROOT);
+    /** The reason to skip tests when there is no provider. */
+    String skipReason() {
+        return "no cluster: set %s to %s; see e2e/README.md"
+                .formatted(VARIABLE, String.join(" or ", providers()));
     }
 }

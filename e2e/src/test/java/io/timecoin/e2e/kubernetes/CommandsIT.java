@@ -6,23 +6,26 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.e2e.CommandResult;
+import io.timecoin.e2e.Load;
 import io.timecoin.e2e.Timenet;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of the local platform, with {@code --on}. */
-@OnCluster(ClusterKind.SOURCE)
+@OnCluster(ClusterLayout.ONE_NODE)
+@Order(2)
 class CommandsIT {
     private final TestNetwork network;
     private final Timenet timenet;
 
     CommandsIT(TestCluster cluster, @TempDir Path folder) {
         network = new TestNetwork(cluster);
-        timenet = new Timenet(folder);
+        timenet = Timenet.forClusters(folder);
     }
 
     @AfterEach
@@ -50,27 +53,21 @@ class CommandsIT {
         assertThat(status().version()).isEqualTo("1.2.0");
         assertThat(run("logs", "gold-0").succeeded().output()).contains("node started");
 
-        Timenet.Answer refused = run("down");
+        CommandResult refused = run("down");
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused.output()).contains("storage.reclaim is Delete", "--data");
         assertThat(run("down", "--data").succeeded().output()).contains("is down and removed");
         assertThat(run("status").exitCode()).isEqualTo(3);
     }
 
-    /** A load says by its exit code whether every payment was kept and none was made twice. */
     private void upgradeUnderLoad() {
-        Timenet.Answer load =
-                timenet.beside(
-                        () ->
-                                assertThat(
-                                                run("upgrade", "--image", Images.NEXT_NODE)
-                                                        .succeeded()
-                                                        .output())
-                                        .contains(
-                                                "WaveStarted: wave 1 of 4",
-                                                "all masternodes run " + Images.NEXT_NODE),
-                        here("load", "--rate", "5", "--seconds", "60"));
-        assertThat(load.succeeded().output()).containsPattern("lost +0");
+        Load.during(
+                timenet.start(network.withOptions(Load.arguments(5))),
+                () ->
+                        assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output())
+                                .contains(
+                                        "WaveStarted: wave 1 of 4",
+                                        "all masternodes run " + Images.NEXT_NODE));
     }
 
     private TimeNetworkStatus status() {
@@ -83,14 +80,7 @@ class CommandsIT {
         return status;
     }
 
-    private Timenet.Answer run(String... arguments) {
-        return timenet.run(here(arguments));
-    }
-
-    private String[] here(String... arguments) {
-        return Stream.concat(
-                        Stream.of(arguments),
-                        Stream.of("--on", "source", "--namespace", network.namespace()))
-                .toArray(String[]::new);
+    private CommandResult run(String... arguments) {
+        return timenet.run(network.withOptions(arguments));
     }
 }

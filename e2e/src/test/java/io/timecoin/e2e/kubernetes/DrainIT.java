@@ -6,12 +6,14 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What a drained node means to a network. Alone on the cluster, since its Pods leave the node as well. */
-@OnCluster(ClusterKind.SOURCE)
+@OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
+@Order(4)
 class DrainIT {
     private final TestCluster cluster;
     private final TestNetwork network;

@@ -4,6 +4,7 @@ import io.timecoin.e2e.SharedImages;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The images that the tests use, built from this checkout once for all clusters. */
 final class Images {
@@ -15,21 +16,15 @@ final class Images {
 
     static final String NOWHERE = "time-node:9.9.9";
 
-    static final String OPERATOR = "time-operator:1.2.0";
-    static final String NEXT_OPERATOR = "time-operator:1.2.1";
-
     /** Archives for a cluster that only upgrades. Every worker unpacks each of them. */
     static final List<Path> FOR_UPGRADES =
-            List.of(
-                    SharedImages.archive(NODE, Map.of()),
-                    SharedImages.archive(NEXT_NODE, Map.of()),
-                    SharedImages.archive(OPERATOR, Map.of()));
+            Stream.concat(
+                            SharedImages.productArchives().stream(),
+                            Stream.of(SharedImages.archive(NEXT_NODE, Map.of())))
+                    .toList();
 
-    /** Archives of the others, except the one that is nowhere. */
     static final List<Path> FOR_FAULTS =
-            List.of(
-                    SharedImages.archive(NEXT_OPERATOR, Map.of()),
-                    SharedImages.archive(FOREIGN_NODE, Map.of("TIME_NETWORK", "Mainnet")));
+            List.of(SharedImages.archive(FOREIGN_NODE, Map.of("TIME_NETWORK", "Mainnet")));
 
     private Images() {}
 }

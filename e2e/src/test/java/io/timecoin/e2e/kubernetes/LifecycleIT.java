@@ -13,13 +13,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** From the first apply to the deletion. */
-@OnCluster(ClusterKind.SOURCE)
+@OnCluster(ClusterLayout.ONE_NODE)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class LifecycleIT {
     private static final String KINDS =
             "tnet,statefulset,pod,service,configmap,secret,pvc,pdb,networkpolicy,controllerrevision";

@@ -20,5 +20,5 @@ import org.junit.jupiter.api.parallel.ResourceLock;
     /** Who takes a node or the operator away from everybody has this lock alone. */
     String NODES = "nodes of the cluster";
 
-    ClusterKind value();
+    ClusterLayout value();
 }

@@ -6,12 +6,14 @@ import io.fabric8.kubernetes.api.model.Namespaced;
 import io.timecoin.e2e.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The operator as a guest: with the rights of one namespace, under its quota and the restricted policy. Alone on the cluster. */
-@OnCluster(ClusterKind.SOURCE)
+@OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
+@Order(4)
 class OneNamespaceIT {
     private final TestCluster cluster;
     private final TestNetwork network;
@@ -24,15 +26,7 @@ class OneNamespaceIT {
     @BeforeEach
     void stopTheOperatorOfAll() {
         scaleTheOperatorOfAll(0);
-        Eventually.await(
-                "no other operator",
-                () ->
-                        cluster.client()
-                                .pods()
-                                .inNamespace(TestCluster.OPERATOR_NAMESPACE)
-                                .list()
-                                .getItems()
-                                .isEmpty());
+        Eventually.await("no other operator", () -> cluster.operatorPods().isEmpty());
     }
 
     @AfterEach

@@ -13,11 +13,13 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One chain in two namespaces, whose owners know no more of each other than a line. */
-@OnCluster(ClusterKind.SOURCE)
+@OnCluster(ClusterLayout.ONE_NODE)
+@Order(2)
 class OwnersIT {
     private static final String SERVICES =
             "  p2p: {service: {type: NodePort, perMasternode: true}}\n";
@@ -30,7 +32,7 @@ class OwnersIT {
     OwnersIT(TestCluster cluster, @TempDir Path folder) {
         first = new TestNetwork(cluster);
         second = new TestNetwork(cluster);
-        timenet = new Timenet(folder);
+        timenet = Timenet.forClusters(folder);
     }
 
     @AfterEach
@@ -57,10 +59,8 @@ class OwnersIT {
                                         status -> wantsCoinsAt(status).isPresent()))
                         .orElseThrow();
         String guest = requireNonNull(second.status().members().getFirst().nodeId());
-        timenet.run("endorse", guest, "--on", "source", "--namespace", first.namespace())
-                .succeeded();
-        timenet.run("faucet", funds, "10", "--on", "source", "--namespace", first.namespace())
-                .succeeded();
+        timenet.run(first.withOptions("endorse", guest)).succeeded();
+        timenet.run(first.withOptions("faucet", funds, "10")).succeeded();
         second.await(
                 "seated",
                 status ->

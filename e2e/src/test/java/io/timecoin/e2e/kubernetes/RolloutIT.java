@@ -7,31 +7,38 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.RunningCommand;
 import io.timecoin.e2e.Timenet;
 import io.timecoin.node.status.NodeStatus;
-import java.io.BufferedReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades on a whole cluster, good ones and bad ones. */
-@OnCluster(ClusterKind.SOURCE)
+/** One network goes through failed upgrades, a killed masternode, and an upgrade whose operator is killed. */
+@OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(1)
 class RolloutIT {
+    private final TestCluster cluster;
     private final TestNetwork network;
 
     RolloutIT(TestCluster cluster) {
+        this.cluster = cluster;
         network = new TestNetwork(cluster);
     }
 
@@ -46,22 +53,68 @@ class RolloutIT {
     }
 
     @Test
-    void aNetworkComesUpAndIsUpgradedWaveByWave() {
-        TimeNetworkStatus before = network.status();
-        assertThat(before.phase()).isEqualTo(Phase.RUNNING);
-        assertThat(TestNetwork.connections(before)).isEqualTo(6);
+    @Order(1)
+    void aNetworkComesUpWithEncryptedConnections() {
+        TimeNetworkStatus status = network.status();
+
+        assertThat(status.phase()).isEqualTo(Phase.RUNNING);
+        assertThat(TestNetwork.connections(status)).isEqualTo(6);
         network.assertEncrypted();
+    }
+
+    @Test
+    void aKilledMasternodeComesBackUnderItsKeyAndCatchesUp() {
+        long before = network.height();
+        Optional<String> identity = identity("gold-0");
+
+        network.kubectl("delete", "pod", network.pod("gold-0"), "--force", "--grace-period=0");
+
+        network.awaitHeight(before + 5);
+        network.await("connected again", status -> TestNetwork.connections(status) == 6);
+        assertThat(identity("gold-0")).isPresent().isEqualTo(identity);
+        network.assertOneHash();
+    }
+
+    private Optional<String> identity(String masternode) {
+        return network.node(masternode).map(NodeStatus::nodeId);
+    }
+
+    @Test
+    void anUpgradeGoesOnWhenEveryReplicaOfTheOperatorIsKilledInTheMiddle() {
         long height = network.height();
+        try (PodHistory pods = network.watchPods()) {
+            network.upgradeTo(Images.NEXT_NODE);
+            network.await(
+                    "in its second wave",
+                    status -> status.rollout() != null && status.rollout().wave() == 2);
 
-        network.upgradeTo(Images.NEXT_NODE);
-        TimeNetworkStatus after = network.awaitComplete();
+            killOperators();
+            TimeNetworkStatus after = network.awaitComplete();
 
-        assertThat(after.version()).isEqualTo("1.2.1");
-        assertThat(TestNetwork.lastRollout(after).waves()).isEqualTo(4);
+            assertThat(after.version()).isEqualTo("1.2.1");
+            assertThat(TestNetwork.lastRollout(after).waves()).isEqualTo(4);
+            assertThat(TestNetwork.MASTERNODES)
+                    .allSatisfy(node ->
+                            assertThat(pods.made(network.pod(node)))
+                                    .as("Pods that %s has had", node)
+                                    .isEqualTo(2));
+        }
         assertThat(network.height()).isGreaterThan(height);
         assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, "1.2.1"));
         network.assertEncrypted();
         network.assertOneHash();
+    }
+
+    private void killOperators() {
+        cluster.kubectl(
+                "-n",
+                TestCluster.OPERATOR_NAMESPACE,
+                "delete",
+                "pod",
+                "-l",
+                "app.kubernetes.io/name=time-operator",
+                "--force",
+                "--grace-period=0");
     }
 
     @Test
@@ -82,12 +135,10 @@ class RolloutIT {
     void itsConsoleShowsTheChainAndPausesIt(@TempDir Path folder) throws Exception {
         network.patch("{\"spec\": {\"console\": {\"enabled\": true}}}");
         network.await("with a console", status -> TestNetwork.isTrue(status, "ConsoleAvailable"));
-        Process forward =
-                new Timenet(folder)
-                        .start("console", "--on", "source", "--namespace", network.namespace());
-        try (HttpClient http = HttpClient.newHttpClient();
-                BufferedReader said = forward.inputReader(StandardCharsets.UTF_8)) {
-            URI console = URI.create(said.readLine());
+        try (RunningCommand forward =
+                        Timenet.forClusters(folder).start(network.withOptions("console"));
+                HttpClient http = HttpClient.newHttpClient()) {
+            URI console = URI.create(forward.awaitLine("http"));
             NodeStatus.RecentBlock block =
                     network.node("gold-0").orElseThrow().chain().recent().getFirst();
             HttpRequest page =
@@ -111,7 +162,6 @@ class RolloutIT {
                     .isEqualTo(202);
             assertThat(network.find().orElseThrow().getSpec().rollout().paused()).isTrue();
         } finally {
-            forward.destroy();
             network.patch("{\"spec\": {\"console\": null, \"rollout\": {\"paused\": false}}}");
         }
         network.await(

@@ -1,5 +1,6 @@
 package io.timecoin.e2e.kubernetes;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.timecoin.cli.CommandException;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 
 /** A whole cluster with the operator installed as its users install it. */
 final class TestCluster implements AutoCloseable {
-    private static final String KIND_NAME = "time-e2e";
+    private static final String ZONES_NAME = "time-e2e";
     static final String OPERATOR_NAMESPACE = "time-system";
 
     private final Cluster cluster;
@@ -28,34 +29,61 @@ final class TestCluster implements AutoCloseable {
         this.client = new KubernetesClientBuilder().withConfig(cluster.config()).build();
     }
 
-    /** Makes a cluster of this kind, or takes the one that runs, and installs the operator. */
-    static TestCluster start(ClusterKind kind) {
-        Machine machine = SharedImages.machine();
-        TestCluster started =
-                switch (kind) {
-                    case SOURCE -> {
-                        SourceCluster source = new SourceCluster(machine);
-                        boolean found = source.isRunning();
-                        source.start();
-                        Images.FOR_FAULTS.forEach(source::load);
-                        yield new TestCluster(source, found ? () -> {} : source::delete);
-                    }
-                    case KIND -> {
-                        KindCluster workers = new KindCluster(machine, KIND_NAME, true);
-                        workers.start();
-                        yield new TestCluster(workers, workers::delete);
-                    }
-                };
-        started.install();
+    /** Creates a cluster, or reuses the one that runs, and installs the operator. */
+    static TestCluster start(ClusterLayout layout) {
+        TestCluster started = create(layout);
+        started.load(Images.FOR_UPGRADES);
+        if (layout == ClusterLayout.ONE_NODE) {
+            started.load(Images.FOR_FAULTS);
+        }
+        // A reused cluster may run another build of the operator under the same tag.
+        started.kubectl(
+                "-n",
+                OPERATOR_NAMESPACE,
+                "delete",
+                "deployment/time-operator",
+                "--ignore-not-found");
+        started.installOperator(started.manifests());
         return started;
     }
 
-    private void install() {
-        Images.FOR_UPGRADES.forEach(cluster::load);
-        kubectl("apply", "-k", manifests().resolve("operator").toString());
-        // A cluster that was found may run an operator of another build under the same tag.
-        kubectl("-n", OPERATOR_NAMESPACE, "rollout", "restart", "deployment/time-operator");
+    private static TestCluster create(ClusterLayout layout) {
+        Machine machine = SharedImages.machine();
+        if (layout.provider().orElseThrow().equals("source")) {
+            SourceCluster source = new SourceCluster(machine);
+            return start(source, source.isRunning() ? () -> {} : source::delete);
+        }
+        // timenet --on kind knows only the default name.
+        KindCluster kind =
+                switch (layout) {
+                    case ONE_NODE -> new KindCluster(machine, KindCluster.DEFAULT_NAME, false);
+                    case THREE_ZONES -> new KindCluster(machine, ZONES_NAME, true);
+                };
+        return start(kind, kind.isRunning() ? () -> {} : kind::delete);
+    }
+
+    private static TestCluster start(Cluster cluster, Runnable removal) {
+        cluster.start();
+        return new TestCluster(cluster, removal);
+    }
+
+    /** The value of {@code timenet --on}. */
+    String option() {
+        return cluster.option();
+    }
+
+    void load(List<Path> archives) {
+        archives.forEach(cluster::load);
+    }
+
+    /** Installs the operator from the {@code manifests} folder of a checkout. */
+    void installOperator(Path manifests) {
+        kubectl("apply", "-k", manifests.resolve("operator").toString());
         awaitOperator();
+    }
+
+    List<Pod> operatorPods() {
+        return client.pods().inNamespace(OPERATOR_NAMESPACE).list().getItems();
     }
 
     /** Waits until the Deployment of the operator is as it is wanted. */

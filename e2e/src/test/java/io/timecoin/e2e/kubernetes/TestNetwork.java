@@ -64,6 +64,14 @@ final class TestNetwork {
         return namespace;
     }
 
+    /** The arguments of {@code timenet}, with the options that select this cluster and namespace. */
+    String[] withOptions(String... arguments) {
+        return Stream.concat(
+                        Stream.of(arguments),
+                        Stream.of("--on", cluster.option(), "--namespace", namespace))
+                .toArray(String[]::new);
+    }
+
     /** Runs kubectl in the namespace. */
     String kubectl(String... arguments) {
         return cluster.kubectl(

@@ -1,0 +1,96 @@
+package io.timecoin.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.timecoin.node.status.NodeStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Debian package of the release on hosts with systemd. */
+@Order(1)
+class HostsIT {
+    private static final String RELEASED = Host.GIVEN + "time-node.deb";
+    private static final String NEXT = Host.GIVEN + "next.deb";
+
+    /** Whether a block comes within its slot is a matter of time, so only a machine with nothing else to do can tell. */
+    private static final boolean IS_IDLE = Boolean.getBoolean("machine.idle");
+
+    /** The life of a package: a chain of four hosts is upgraded under way, and one of them goes back and leaves. */
+    @Test
+    void hostsAreUpgradedOneAfterTheOtherWhileBlocksCome(@TempDir Path own) throws IOException {
+        Path packages = packages(own);
+
+        try (HostNetwork network = new HostNetwork()) {
+            network.start(packages, RELEASED);
+            network.awaitSchedule();
+            long missed = network.missedSlots();
+            for (Host host : network.hosts()) {
+                NodeStatus before = host.status().orElseThrow();
+                host.install(NEXT);
+                network.awaitBack(host, before);
+                assertThat(host.starts()).as("starts of the node of %s", host.name()).isEqualTo(2);
+                network.awaitBlock();
+            }
+            if (IS_IDLE) {
+                assertThat(network.missedSlots()).isEqualTo(missed);
+            }
+
+            Host left = network.hosts().getLast();
+            NodeStatus before = left.status().orElseThrow();
+            left.install(RELEASED);
+            network.awaitBack(left, before);
+            long starts = left.starts();
+            left.installWithoutRestarts(NEXT);
+            assertThat(left.starts()).as("starts under a forbidding policy-rc.d").isEqualTo(starts);
+            left.run("apt-get", "purge", "--yes", "time-node");
+
+            assertThat(left.run("ls", "/etc/time", "/var/lib/time"))
+                    .contains("key.pem", "node.yaml", "chain");
+        }
+    }
+
+    /** Once, or as often as the system property owners.rounds says. */
+    @Test
+    void threeOwnersUpgradeAtOneMomentAndKeepTheQuorum(@TempDir Path own) throws IOException {
+        try (ThreeOwners owners = new ThreeOwners(own, packages(own))) {
+            owners.start(RELEASED);
+            long missed = owners.chain().missedSlots();
+
+            for (int round = 1; round <= Integer.getInteger("owners.rounds", 1); round++) {
+                owners.upgrade("time-node:1.2." + round % 2, round % 2 == 1 ? NEXT : RELEASED);
+
+                if (IS_IDLE) {
+                    assertThat(owners.chain().missedSlots())
+                            .as("missed slots after round %d", round)
+                            .isEqualTo(missed);
+                }
+            }
+        }
+    }
+
+    /** A folder for hosts, with the package and the same as a later version. */
+    private static Path packages(Path parent) throws IOException {
+        assumeThat(Host.missing())
+                .as("what hosts of a test need, and this machine lacks")
+                .isEmpty();
+        Path packages = Files.createDirectories(parent.resolve("packages"));
+        Files.copy(CurrentRelease.get().file(".deb"), packages.resolve("time-node.deb"));
+        Command.run(
+                "sh",
+                "-ec",
+                """
+                cd "$0"; cp time-node.deb "$1"; mkdir control; cd control
+                ar x ../time-node.deb control.tar.gz; tar -xzf control.tar.gz; rm control.tar.gz
+                sed -i "s/^Version: .*/Version: $2/" control; tar -czf control.tar.gz ./*; ar r "../$1" control.tar.gz
+                """,
+                packages.toString(),
+                "next.deb",
+                "1.2.1");
+        return packages;
+    }
+}

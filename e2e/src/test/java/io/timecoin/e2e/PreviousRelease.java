@@ -1,0 +1,107 @@
+package io.timecoin.e2e;
+
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.timecoin.cli.machine.Directories;
+import io.timecoin.cli.machine.StateFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/**
+ * The release before this version, built from its commit by its own launcher. The build takes minutes, so it is kept in the
+ * user's cache directory.
+ */
+public record PreviousRelease(Path folder) {
+    public static final String VERSION = "1.1.0";
+    public static final String NODE_IMAGE = "time-node:" + VERSION;
+
+    /** As its programs report it. */
+    public static final String COMMIT = "0f7cba31";
+
+    /** Builds it if it is not cached. Skips the test in a shallow clone that lacks the commit. */
+    public static synchronized PreviousRelease require() {
+        assumeFalse(
+                git("cat-file", "-e", COMMIT).exitCode() != 0
+                        && git("rev-parse", "--is-shallow-repository").output().startsWith("true"),
+                "the previous release is not in this shallow clone; run git fetch --unshallow");
+        Path cache =
+                Path.of(
+                        System.getenv()
+                                .getOrDefault(
+                                        "XDG_CACHE_HOME",
+                                        System.getProperty("user.home") + "/.cache"),
+                        "time-releases");
+        PreviousRelease release = new PreviousRelease(cache.resolve(COMMIT));
+        // Other checkouts share the cache.
+        try (FileChannel lock =
+                        FileChannel.open(
+                                Files.createDirectories(cache).resolve("lock"),
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.WRITE);
+                FileLock _ = lock.lock()) {
+            Path complete = release.folder.resolve("complete");
+            if (!Files.exists(complete)) {
+                release.build();
+                Files.createFile(complete);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return release;
+    }
+
+    private static CommandResult git(String... arguments) {
+        ProcessBuilder git = new ProcessBuilder("git").directory(Launcher.HOME.toFile());
+        git.command().addAll(List.of(arguments));
+        return new RunningCommand(git).finish();
+    }
+
+    private void build() throws IOException {
+        StateFiles.deleteTree(folder);
+        git("clone", "--quiet", "--no-checkout", ".", checkout().toString()).succeeded();
+        git("-C", checkout().toString(), "checkout", "--quiet", "--detach", COMMIT).succeeded();
+        // The linter is most of the build's time, and changes no class file.
+        Path pom = checkout().resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replaceFirst("<arg>-Xplugin:ErrorProne.*", ""));
+        ProcessBuilder build = timenet("image", "build");
+        build.environment().putAll(directories().asEnvironment());
+        Command.run(build);
+    }
+
+    /** Its own {@code ./timenet}. */
+    ProcessBuilder timenet(String... arguments) {
+        ProcessBuilder timenet = new ProcessBuilder(checkout().resolve("timenet").toString());
+        timenet.command().addAll(List.of(arguments));
+        timenet.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        // Set by the Maven that runs this test; it would make this checkout the project's root.
+        timenet.environment().remove("MAVEN_PROJECTBASEDIR");
+        return timenet;
+    }
+
+    /** Its sources, built. */
+    public Path checkout() {
+        return folder.resolve("checkout");
+    }
+
+    /** The container images of its node and operator. */
+    public List<Path> archives() {
+        return List.of(
+                checkout().resolve("node-image/node/target/jib-image.tar"),
+                checkout().resolve("operator/controller/target/jib-image.tar"));
+    }
+
+    /** The image store that holds its node for local networks. */
+    Path images() {
+        return directories().images();
+    }
+
+    private Directories directories() {
+        return new Directories(folder.resolve("state"), folder.resolve("data"));
+    }
+}

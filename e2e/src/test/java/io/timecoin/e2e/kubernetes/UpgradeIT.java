@@ -1,0 +1,118 @@
+package io.timecoin.e2e.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.e2e.CurrentRelease;
+import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.Load;
+import io.timecoin.e2e.PreviousRelease;
+import io.timecoin.e2e.Timenet;
+import io.timecoin.node.status.NodeStatus;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * The operator and a network of the previous release are upgraded as docs/upgrade.md says, to the manifests and images that
+ * {@code timenet release} ships.
+ */
+@OnCluster(ClusterLayout.ONE_NODE)
+@Isolated("it replaces the operator, and other tests would take the CPU that a block needs")
+class UpgradeIT {
+    /** Long enough for a block beside a starting Pod on a shared machine; short enough that a stalled chain misses a slot. */
+    private static final String BLOCK_INTERVAL = "blockInterval: 5s";
+
+    private final TestCluster cluster;
+    private final TestNetwork network;
+    private final Timenet timenet;
+
+    UpgradeIT(TestCluster cluster, @TempDir Path folder) {
+        this.cluster = cluster;
+        network = new TestNetwork(cluster);
+        timenet = Timenet.forClusters(folder);
+    }
+
+    @AfterEach
+    void remove() {
+        network.remove();
+        cluster.installOperator(cluster.manifests());
+    }
+
+    @Test
+    void theOperatorRestartsNoMasternodeAndItsRolloutMissesNoSlot() {
+        CurrentRelease release = CurrentRelease.get();
+        cluster.load(List.of(release.archive("time-operator"), release.archive("time-node")));
+        startThePreviousRelease();
+        SortedMap<String, String> pods = network.uids();
+
+        upgradeTheOperator(release);
+
+        assertThat(network.uids()).isEqualTo(pods);
+
+        NodeStatus.Chain before = network.node("gold-0").orElseThrow().chain();
+        Load.during(
+                timenet.start(network.withOptions(Load.arguments(10))),
+                () -> {
+                    network.upgradeTo(release.image("time-node"));
+                    network.awaitComplete();
+                });
+
+        TimeNetworkStatus after = network.status();
+        assertThat(after.version()).isEqualTo(CurrentRelease.VERSION);
+        assertThat(TestNetwork.lastRollout(after).waves()).isEqualTo(4);
+        assertThat(TestNetwork.lastRollout(after).missedSlots()).isZero();
+        assertThat(nodes())
+                .allSatisfy(node -> {
+                    assertThat(node.version()).isEqualTo(CurrentRelease.VERSION);
+                    assertThat(node.chain().height()).isGreaterThan(before.height());
+                    assertThat(node.chain().missedSlots()).isEqualTo(before.missedSlots());
+                });
+        network.assertEncrypted();
+        network.assertOneHash();
+    }
+
+    private void startThePreviousRelease() {
+        PreviousRelease previous = PreviousRelease.require();
+        cluster.load(previous.archives());
+        cluster.installOperator(previous.checkout().resolve("manifests"));
+        awaitOperatorImage("time-operator:" + PreviousRelease.VERSION);
+        network.apply(
+                network.yaml("Delete")
+                        .replace(Images.NODE, PreviousRelease.NODE_IMAGE)
+                        .replace("blockInterval: 4s", BLOCK_INTERVAL));
+        network.awaitComplete();
+        assertThat(nodes())
+                .allSatisfy(node -> assertThat(node.commit()).startsWith(PreviousRelease.COMMIT));
+    }
+
+    private void upgradeTheOperator(CurrentRelease release) {
+        String manifests = release.dist().resolve("install.yaml").toString();
+        cluster.kubectl("apply", "--server-side", "--force-conflicts", "-f", manifests);
+        cluster.awaitOperator();
+        awaitOperatorImage(release.image("time-operator"));
+        network.patch("{\"spec\":{\"rollout\":{\"historyLimit\":5}}}");
+        network.await("seen by the new operator", network::isAboutSpec);
+        network.awaitComplete();
+    }
+
+    /** A terminating replica of another version may still be the leader. */
+    private void awaitOperatorImage(String image) {
+        Eventually.await(
+                "every replica of the operator to run " + image,
+                () ->
+                        cluster.operatorPods().stream()
+                                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
+                                .allMatch(image::equals));
+    }
+
+    private List<NodeStatus> nodes() {
+        return TestNetwork.MASTERNODES.stream()
+                .map(name -> network.node(name).orElseThrow())
+                .toList();
+    }
+}
