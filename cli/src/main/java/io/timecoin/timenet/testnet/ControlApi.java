@@ -100,7 +100,7 @@ final class ControlApi implements HttpHandler {
             case BAD_INPUT -> 400;
             case NOT_FOUND -> 404;
             case TIMED_OUT -> 504;
-            case OK, FAILED, SUPERSEDED -> 503;
+            case OK, FAILED, SUPERSEDED, OUTPUT_LOST -> 503;
         };
     }
 
