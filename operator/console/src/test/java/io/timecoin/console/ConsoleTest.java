@@ -186,6 +186,9 @@ class ConsoleTest {
 
     /** Once every masternode that runs has answered: on a busy machine that can take longer than the console waits. */
     private JsonNode pairs() throws IOException {
+        // The running console may have cached what it polled before the test changed the network.
+        console.close();
+        console = Console.start(network, 0, KEY, Clock.systemUTC());
         JsonNode pairs = Asking.ask(console, "GET /connections", LOCAL).json().path("pairs");
         while (pairs.toString().contains("no answer within")) {
             pairs = Asking.ask(console, "GET /connections", LOCAL).json().path("pairs");
