@@ -59,7 +59,7 @@ class PaymentRecipeTest {
     }
 
     private int run(String commands) throws IOException, InterruptedException {
-        String page = Files.readString(Path.of("../docs/accepting-payments.md"), UTF_8);
+        String page = Files.readString(Path.of("..", "docs", "accepting-payments.md"), UTF_8);
         int start = page.indexOf("```sh\n") + "```sh\n".length();
         String recipe = page.substring(start, page.indexOf("```", start));
         return new ProcessBuilder("sh", "-c", recipe + commands)
