@@ -16,7 +16,7 @@ jobs:
       matrix:
         machine: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.machine }}
-    timeout-minutes: 120
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0} # the upgrade tests build the previous release from its commit
@@ -24,9 +24,12 @@ jobs:
         with: {distribution: temurin, java-version: "25", cache: maven}
       - uses: actions/setup-go@v7
         with: {go-version: stable, cache: false}
-      # It brings promtool, which tests the alerts.
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends prometheus
-      - run: .ci/run
+      # .ci/run installs an API server, kind and Helm with it.
+      - uses: mamba-org/setup-micromamba@v2
+      # Root, because a skipped test fails the run: some tests boot hosts or mount a small disk.
+      - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
+        env:
+          E2E_CLUSTERS: kind
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')

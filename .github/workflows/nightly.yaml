@@ -21,3 +21,14 @@ jobs:
         if: failure() || cancelled()
         uses: actions/upload-artifact@v4
         with: {name: nightly, path: target/nightly}
+
+  # These upgrades restart several hosts, so they can assert "no missed slot" only on a machine that runs nothing else.
+  hosts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: "25"}
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends systemd-container
+      - run: sudo --preserve-env env "PATH=$PATH" ./timenet test e2e -Dit.test=HostsIT -Dmachine.idle=true -Downers.rounds=3
