@@ -68,7 +68,8 @@ public record PreviousRelease(Path folder) {
         git("-C", checkout().toString(), "checkout", "--quiet", "--detach", COMMIT).succeeded();
         // The linter is most of the build's time, and changes no class file.
         Path pom = checkout().resolve("pom.xml");
-        Files.writeString(pom, Files.readString(pom).replaceFirst("<arg>-Xplugin:ErrorProne.*", ""));
+        Files.writeString(
+                pom, Files.readString(pom).replaceFirst("<arg>-Xplugin:ErrorProne.*", ""));
         ProcessBuilder build = timenet("image", "build");
         build.environment().putAll(directories().asEnvironment());
         Command.run(build);
