@@ -20,9 +20,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store keeps locks, transactions and certificates exactly as the simulator's does, wherever it holds them. */
@@ -45,8 +47,12 @@ class JournalTest {
         return store;
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("simulation.seeds", 4));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void randomWritesRestartsAndAMigrationChangeNoAnswer(long seed) {
         Random random = new Random(seed);
         int migratedAt = random.nextInt(40);

@@ -7,11 +7,13 @@ import io.timecoin.node.core.Write;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Gatherers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The disk space that docs/benchmarks.md states for a payment. */
+@Tag("slow")
 class PaymentSizeTest {
     private static final int COINS = 2_000;
 

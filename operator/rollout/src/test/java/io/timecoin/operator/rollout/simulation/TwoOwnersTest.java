@@ -17,10 +17,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two people have masternodes on one chain, under the same names, and each has an operator that knows only its own. */
 class TwoOwnersTest {
@@ -48,8 +49,12 @@ class TwoOwnersTest {
         assertNothingMissed();
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("simulation.seeds", 4));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void restartsOfOthersHoldARolloutUpAndNeverTakeItBack(long seed) {
         Random random = new Random(seed);
         int bertHas = 2 + random.nextInt(5);
