@@ -25,6 +25,7 @@
     <module>tools</module>
     <module>testcontainers</module>
     <module>e2e</module>
+    <module>.ci/lint</module>
   </modules>
 
   <properties>
@@ -69,12 +70,15 @@
     <jazzer.version>0.30.0</jazzer.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <kube-api-test.version>7.5.2</kube-api-test.version>
     <logback.version>1.5.32</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <networknt.version>2.0.8</networknt.version>
     <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <osgi-annotation.version>8.1.0</osgi-annotation.version>
     <picocli.version>4.7.7</picocli.version>
+    <playwright.version>1.64.0</playwright.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <slf4j.version>2.0.17</slf4j.version>
     <commons-compress.version>1.26.0</commons-compress.version>
@@ -465,6 +469,7 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Error Prone and NullAway run in .ci/lint. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -475,23 +480,7 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>

@@ -18,9 +18,7 @@
   <properties>
     <library.skip>true</library.skip>
     <program.skip>false</program.skip>
-    <kube-api-test.version>7.5.2</kube-api-test.version>
     <operator-sdk.version>5.5.0</operator-sdk.version>
-    <osgi-annotation.version>8.1.0</osgi-annotation.version>
     <quarkus.version>3.33.2</quarkus.version>
   </properties>
 

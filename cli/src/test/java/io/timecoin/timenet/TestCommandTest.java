@@ -113,7 +113,9 @@ class TestCommandTest {
         commit();
 
         assertThat(test("--changed").output())
-                .contains("-pl lib/core,app -am verify -Dtest=a.CoreTest,a.AppTest ", "-DskipITs")
+                .contains(
+                        "-pl lib/core,app -am verify -Dtest=a.CoreTest,a.AppTest ",
+                        "-Dlint.modules=lib/core -DskipITs")
                 .doesNotContain("clean");
     }
 
