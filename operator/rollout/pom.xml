@@ -17,6 +17,7 @@
 
   <properties>
     <library.skip>true</library.skip>
+    <tests.jit>-XX:TieredStopAtLevel=4</tests.jit>
   </properties>
 
   <dependencies>
@@ -32,6 +33,21 @@
 
   <build>
     <plugins>
+      <!-- Simulations share no state: test classes run in parallel, on every core. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled=true
+              junit.jupiter.execution.parallel.config.executor-service=worker_thread_pool
+              junit.jupiter.execution.parallel.mode.default=same_thread
+              junit.jupiter.execution.parallel.mode.classes.default=concurrent
+            </configurationParameters>
+          </properties>
+        </configuration>
+      </plugin>
       <!-- The network in virtual time is shared with the operator's tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -40,6 +41,7 @@ class LostOutputTest {
     @ParameterizedTest
     @MethodSource("programs")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
+    @Tag("slow")
     void aFullDiskFailsTheProgram(Program program) throws Exception {
         Process process =
                 java(program.main(), program.argument())

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -189,6 +190,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Tag("slow")
     void aNetworkComesUpIsSeenAndIsTakenDownWithoutATrace() throws IOException {
         FakeImages.add(ImageStore.of(machine), "time-node:1.0.0", Map.of(), folder);
         PortBlock ports = FreePorts.block();

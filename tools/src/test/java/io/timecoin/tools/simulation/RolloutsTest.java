@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class RolloutsTest {
     }
 
     @Test
+    @Tag("slow")
     void tenMasternodesWithACanaryRunTheNewImageWithinFiveMinutesBetweenTenMinuteBlocks() {
         Cluster mainnet = new Cluster(10, TEN_MINUTES);
         mainnet.operator.configure(rollout -> rollout.put("canary", 1));
@@ -162,6 +164,7 @@ class RolloutsTest {
     }
 
     @Test
+    @Tag("slow")
     void anImageThatApprovesNoPaymentsIsRolledBackBetweenTenMinuteBlocks() {
         Rollouts.imageWithoutApprovals(simulation, TEN_MINUTES);
     }
@@ -211,6 +214,7 @@ class RolloutsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"QUORUM_CRASHES", "VOTES_ARE_LOST", "APPROVALS_ARE_LOST"})
+    @Tag("slow")
     void aConditionSaysWhatHasStoppedBetweenTenMinuteBlocks(Stoppage stoppage) {
         stoppage.isReported(simulation, TEN_MINUTES);
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class ArchiveCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void aChainThatHasLostEveryDiskGoesOnFromItsArchive() throws Exception {
         String archive = directory.resolve("archive").toString();
         TestNode first = nodes.getFirst();

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Raw peers on real sockets that lie about who they are, or use what they are allowed to the full. */
@@ -136,6 +137,7 @@ class HostileIdentitiesTest {
     }
 
     @Test
+    @Tag("slow")
     void aStormOfQuestionsDelaysNobodyElse() throws Exception {
         RawPeer storm = peer(local("storm", "Testnet", Hash.ZERO), 1);
         RawPeer calm = peer(member, 2);

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class CrashAnywhereTest {
     }
 
     @Test
+    @Tag("slow")
     void whereverTheLogEndsAWholeNumberOfBatchesIsThere() throws IOException {
         Path written = written();
         Path log = longest(written, ".log");
@@ -104,6 +106,7 @@ class CrashAnywhereTest {
     }
 
     @Test
+    @Tag("slow")
     void aFlippedBitAnywhereIsRefusedInOneLineOrChangesNothing() throws IOException {
         Path written = written();
         Random random = new Random(7);

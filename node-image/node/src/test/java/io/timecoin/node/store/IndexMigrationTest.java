@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class IndexMigrationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 6})
+    @Tag("slow")
     void aKillInOrAfterAnyStepChangesNoAnswerAndTheNextStartGoesOn(long lowest) throws IOException {
         Path data = directory.resolve("data");
         long head = chain.head().height();
@@ -121,6 +123,7 @@ class IndexMigrationTest {
     }
 
     @Test
+    @Tag("slow")
     void blocksThatComeDuringTheMigrationAndARebuildKeepTheirCertificates() {
         try (ChainStore store = open("data")) {
             Housework.beginMigration(store);
@@ -160,6 +163,7 @@ class IndexMigrationTest {
     }
 
     @Test
+    @Tag("slow")
     void whatPruningLeavesGrowsWithTheCoinsAndNotWithThePayments() {
         try (ChainStore store = open("data")) {
             Housework.migrate(store);

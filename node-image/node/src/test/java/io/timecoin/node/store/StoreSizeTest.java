@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class StoreSizeTest {
             new Genesis("size", NetworkType.TESTNET, 2, 1_764_547_200, members, List.of());
 
     @Test
+    @Tag("slow")
     void aThousandEmptyBlocksOfFourMasternodesTakeAboutAsMuchAsStated() {
         StoreIdentity identity = new StoreIdentity(genesis, members.getFirst().publicKey());
         Path data = directory.resolve("data");

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole rollouts that go well, whatever happens around them. */
@@ -232,6 +233,7 @@ class UpgradeTest {
     }
 
     @Test
+    @Tag("slow")
     void deadlinesStandStillWhilePausedInTheMiddle() {
         TimeNetworkSpec going = Networks.withImage(FOUR, "time-node:1.0.1");
         TimeNetworkSpec held = Networks.withRollout(going, rollout -> rollout.put("paused", true));
@@ -262,6 +264,7 @@ class UpgradeTest {
     }
 
     @Test
+    @Tag("slow")
     void aHostThatWasDeadBeforeHoldsUpNothingButTheEnd() {
         Scenario scenario = Scenario.running(Networks.gold(7));
         scenario.network.breakHost("gold-3", true);
