@@ -26,6 +26,8 @@
     <module>testcontainers</module>
     <module>e2e</module>
     <module>.ci/lint</module>
+    <module>.ci/lint/main</module>
+    <module>.ci/lint/tests</module>
   </modules>
 
   <properties>

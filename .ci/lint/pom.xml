@@ -16,7 +16,8 @@
   <name>TIME Coin: lint</name>
   <description>
     Runs Error Prone and NullAway on the sources and tests of all modules. javac loads and warms them up again for each
-    compilation, so one compilation for all modules takes half the CPU time of one for each.
+    compilation, so one compilation for all modules takes half the CPU time of one for each. Sources and tests are
+    two modules, so that they run in parallel with each other and with the tour.
   </description>
 
   <properties>
@@ -142,15 +143,6 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>lint</id>
-            <goals>
-              <goal>compile</goal>
-              <goal>testCompile</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -70,7 +70,7 @@ class TestCommandTest {
 
         assertThat(result.code()).isZero();
         assertThat(result.output())
-                .startsWith("mvn -B -ntp -T 1C clean verify -o\n")
+                .startsWith("mvn -B -ntp -T 1.5C clean verify -o\n")
                 .contains("--all adds");
     }
 
@@ -82,7 +82,7 @@ class TestCommandTest {
 
         assertThat(result.code()).isEqualTo(3);
         assertThat(result.output())
-                .startsWith("mvn -B -ntp -T 1C -Pall clean verify\n")
+                .startsWith("mvn -B -ntp -T 1.5C -Pall clean verify\n")
                 .doesNotContain("adds");
     }
 
