@@ -121,9 +121,13 @@
           <testIncludes>
             <include>%regex[(${lint.modules})/src/test/java/.*\.java]</include>
           </testIncludes>
-          <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
           <proc>none</proc>
+          <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
+          <!-- Inside Maven's JVM, javac gets a table of names that slows Error Prone's many lookups. -->
+          <fork>true</fork>
           <compilerArgs>
+            <arg>-J-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/jvm.config</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
