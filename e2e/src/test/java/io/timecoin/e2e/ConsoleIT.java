@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the pictures of the manual are taken anew.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(2)
+@Order(4)
 class ConsoleIT {
     private final Timenet timenet;
     private final NetworkFolder network;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What befell networks in the field, once with processes, sockets and disks of this machine; the simulation has each of it
  * in many ways. One network of four goes through all of it.
  */
-@Order(2)
+@Order(4)
 class FieldScenariosIT {
     private static final List<String> NAMES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
 

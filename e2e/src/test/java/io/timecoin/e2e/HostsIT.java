@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package of the release on hosts with systemd. */
-@Order(1)
+@Order(2)
 class HostsIT {
     private static final String RELEASED = Host.GIVEN + "time-node.deb";
     private static final String NEXT = Host.GIVEN + "next.deb";

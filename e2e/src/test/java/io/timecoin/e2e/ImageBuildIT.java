@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The images that {@code timenet image build} makes: for this machine, as archives and in a registry. */
+@Order(1)
 class ImageBuildIT {
     /** What a node's archive may take, compressed. */
     private static final long NODE_BYTES = 80L << 20;

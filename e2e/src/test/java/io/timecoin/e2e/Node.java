@@ -18,6 +18,7 @@ import java.util.Optional;
 /** A masternode as its RPC port shows it. */
 public record Node(String address) {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** What the node says of itself; nothing while it does not answer. */
@@ -57,12 +58,12 @@ public record Node(String address) {
     }
 
     Optional<JsonNode> get(String path) {
-        try (HttpClient client = HttpClient.newHttpClient()) {
+        try {
             HttpRequest request =
                     HttpRequest.newBuilder(URI.create(address + path))
                             .timeout(ANSWER_LIMIT)
                             .build();
-            return Optional.of(JSON.readTree(client.send(request, BodyHandlers.ofString()).body()));
+            return Optional.of(JSON.readTree(HTTP.send(request, BodyHandlers.ofString()).body()));
         } catch (IOException notThere) {
             return Optional.empty();
         } catch (InterruptedException e) {

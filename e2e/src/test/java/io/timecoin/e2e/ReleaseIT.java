@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code timenet release} makes, used where neither a JDK nor the checkout is to be found. */
-@Order(2)
+@Order(1)
 class ReleaseIT {
     @TempDir static Path folder;
 

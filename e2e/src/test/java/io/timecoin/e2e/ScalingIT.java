@@ -18,11 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A network on this machine that grows and shrinks while it lives. */
-@Execution(ExecutionMode.CONCURRENT)
 class ScalingIT {
     private final Path folder;
     private final Timenet timenet;

@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The {@code time-testnet} container and its Testcontainers module, with the examples of docs/testing.md. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
+@Order(1)
 class TestnetIT {
     private static final String IMAGE = "time-testnet:1.2.0-containers";
     private static final BigDecimal INITIAL = new BigDecimal("10000");

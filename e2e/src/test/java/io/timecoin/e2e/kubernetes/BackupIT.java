@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A network loses all of its volumes, and goes on from what its schedule has saved. */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Order(2)
+@Order(3)
 class BackupIT {
     private final TestCluster cluster;
     private final TestNetwork network;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of the local platform, with {@code --on}. */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Order(2)
+@Order(3)
 class CommandsIT {
     private final TestNetwork network;
     private final Timenet timenet;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** What a drained node means to a network. Alone on the cluster, since its Pods leave the node as well. */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
-@Order(4)
+@Order(5)
 class DrainIT {
     private final TestCluster cluster;
     private final TestNetwork network;

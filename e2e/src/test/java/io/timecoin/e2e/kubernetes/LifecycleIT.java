@@ -15,13 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** From the first apply to the deletion. */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Execution(ExecutionMode.CONCURRENT)
-@Order(1)
+@Order(2)
 class LifecycleIT {
     private static final String KINDS =
             "tnet,statefulset,pod,service,configmap,secret,pvc,pdb,networkpolicy,controllerrevision";

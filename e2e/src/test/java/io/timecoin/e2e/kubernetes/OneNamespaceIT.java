@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** The operator as a guest: with the rights of one namespace, under its quota and the restricted policy. Alone on the cluster. */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
-@Order(4)
+@Order(5)
 class OneNamespaceIT {
     private final TestCluster cluster;
     private final TestNetwork network;

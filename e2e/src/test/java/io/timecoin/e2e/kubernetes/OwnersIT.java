@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One chain in two namespaces, whose owners know no more of each other than a line. */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Order(2)
+@Order(3)
 class OwnersIT {
     private static final String SERVICES =
             "  p2p: {service: {type: NodePort, perMasternode: true}}\n";

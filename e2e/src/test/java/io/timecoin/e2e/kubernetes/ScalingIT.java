@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code replicas} of a pool on a whole cluster, while people pay. */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Order(2)
+@Order(3)
 class ScalingIT {
     private final TestNetwork network;
     private final Timenet timenet;
