@@ -1,5 +1,6 @@
 package io.timecoin.timenet.container;
 
+import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.cloud.tools.jib.api.CacheDirectoryCreationException;
@@ -58,6 +59,8 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
 
     static {
         ignoreUnknownManifestFields();
+        // Layers are hashed and sent over TLS, which Java's own cryptography does slowly under C1.
+        AmazonCorrettoCryptoProvider.install();
     }
 
     /**

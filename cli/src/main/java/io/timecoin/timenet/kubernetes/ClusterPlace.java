@@ -1,5 +1,6 @@
 package io.timecoin.timenet.kubernetes;
 
+import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -59,6 +60,8 @@ public final class ClusterPlace implements Place {
         KubernetesClient connected = client;
         if (connected == null) {
             Config config = cluster.config();
+            // Java's own TLS is slow in a JVM that lives for seconds.
+            AmazonCorrettoCryptoProvider.install();
             connected =
                     new KubernetesClientBuilder()
                             .withKubernetesSerialization(TolerantJson.serialization())
