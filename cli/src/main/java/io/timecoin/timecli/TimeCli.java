@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Objects;
 
 /** The command line {@code time-cli}. */
@@ -28,7 +29,7 @@ public final class TimeCli {
     public static int run(Machine machine, String... arguments) {
         Terminal terminal = machine.terminal();
         return terminal.execute(
-                TimeCliCommand.commandLine(machine)
+                TimeCliCommand.commandLine(machine, List.of(arguments))
                         .setExecutionExceptionHandler((failure, _, _) -> report(failure, terminal)),
                 arguments);
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.api.ApiMethod;
 import io.timecoin.api.OpenRpc;
 import io.timecoin.api.text.CheckedOutput;
+import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.timecli.finality.FinalityCommand;
@@ -12,6 +13,8 @@ import io.timecoin.timecli.wallet.MasternodeCommand;
 import io.timecoin.timecli.wallet.RequestPayment;
 import io.timecoin.timecli.wallet.Send;
 import io.timecoin.timecli.wallet.WalletCommand;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -36,19 +39,32 @@ public final class TimeCliCommand {
 
     /** The whole command line, working with this machine. */
     public static CommandLine commandLine(Machine machine) {
-        CommandLine root = new CommandLine(new TimeCliCommand());
+        return commandLine(machine, List.of());
+    }
+
+    /** As much of the command line as these arguments need. */
+    static CommandLine commandLine(Machine machine, List<String> arguments) {
+        List<CommandTree> commands = new ArrayList<>();
         OpenRpc document = OpenRpc.read();
         JsonNode schemas = document.document().at("/components/schemas");
         for (ApiMethod method : document.methods()) {
             method.command()
-                    .ifPresent(name ->
-                            root.addSubcommand(name, MethodCommand.of(machine, method, schemas)));
+                    .map(name ->
+                            new CommandTree(
+                                    name,
+                                    () -> MethodCommand.of(machine, method, schemas),
+                                    List.of()))
+                    .ifPresent(commands::add);
         }
-        root.addSubcommand(WalletCommand.commandLine(machine));
-        root.addSubcommand(MasternodeCommand.commandLine(machine));
-        root.addSubcommand(new Send(machine));
-        root.addSubcommand(new RequestPayment(machine));
-        root.addSubcommand(new FinalityCommand(machine));
-        return root.setCaseInsensitiveEnumValuesAllowed(true);
+        commands.add(WalletCommand.tree(machine));
+        commands.add(MasternodeCommand.tree(machine));
+        commands.addAll(
+                CommandTree.leaves(
+                        new Send(machine),
+                        new RequestPayment(machine),
+                        new FinalityCommand(machine)));
+        return CommandTree.of(new TimeCliCommand(), commands)
+                .commandLine(arguments)
+                .setCaseInsensitiveEnumValuesAllowed(true);
     }
 }

@@ -4,6 +4,7 @@ import io.timecoin.cli.machine.Machine;
 import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.local.Rehearsal;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine;
 
 /** The command line {@code timenet}. */
@@ -21,7 +22,8 @@ public final class Timenet {
 
     /** Runs one command and returns its exit code. */
     public static int run(Machine machine, String... arguments) {
-        return machine.terminal().execute(commandLine(machine), arguments);
+        return machine.terminal()
+                .execute(TimenetCommand.commandLine(machine, List.of(arguments)), arguments);
     }
 
     /** The whole command line, working with this machine. */

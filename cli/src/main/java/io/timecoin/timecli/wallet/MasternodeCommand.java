@@ -1,7 +1,7 @@
 package io.timecoin.timecli.wallet;
 
+import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.machine.Machine;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** Holds the commands by which masternodes join and leave. */
@@ -13,10 +13,9 @@ import picocli.CommandLine.Command;
 public final class MasternodeCommand {
     private MasternodeCommand() {}
 
-    /** The command with all below it. */
-    public static CommandLine commandLine(Machine machine) {
-        return new CommandLine(new MasternodeCommand())
-                .addSubcommand(new Join(machine))
-                .addSubcommand(new Leave(machine));
+    /** The command with its subcommands. */
+    public static CommandTree tree(Machine machine) {
+        return CommandTree.of(
+                new MasternodeCommand(), CommandTree.leaves(new Join(machine), new Leave(machine)));
     }
 }

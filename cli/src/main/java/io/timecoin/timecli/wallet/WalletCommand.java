@@ -1,7 +1,7 @@
 package io.timecoin.timecli.wallet;
 
+import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.machine.Machine;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** Holds the commands about the wallet itself. */
@@ -13,24 +13,26 @@ import picocli.CommandLine.Command;
 public final class WalletCommand {
     private WalletCommand() {}
 
-    /** The command with all below it. */
-    public static CommandLine commandLine(Machine machine) {
-        return new CommandLine(new WalletCommand())
-                .addSubcommand(new Create(machine))
-                .addSubcommand(new Restore(machine))
-                .addSubcommand(new Rescan(machine))
-                .addSubcommand(new ChangePassphrase(machine))
-                .addSubcommand(new ImportKey(machine))
-                .addSubcommand(new Addresses(machine))
-                .addSubcommand(new NewAddress(machine))
-                .addSubcommand(new Label(machine))
-                .addSubcommand(new Watch(machine))
-                .addSubcommand(new MnemonicDisplay(machine))
-                .addSubcommand(new Balance(machine))
-                .addSubcommand(new History(machine))
-                .addSubcommand(new Deposits(machine))
-                .addSubcommand(new Pending(machine))
-                .addSubcommand(new Resend(machine))
-                .addSubcommand(new Forget(machine));
+    /** The command with its subcommands. */
+    public static CommandTree tree(Machine machine) {
+        return CommandTree.of(
+                new WalletCommand(),
+                CommandTree.leaves(
+                        new Create(machine),
+                        new Restore(machine),
+                        new Rescan(machine),
+                        new ChangePassphrase(machine),
+                        new ImportKey(machine),
+                        new Addresses(machine),
+                        new NewAddress(machine),
+                        new Label(machine),
+                        new Watch(machine),
+                        new MnemonicDisplay(machine),
+                        new Balance(machine),
+                        new History(machine),
+                        new Deposits(machine),
+                        new Pending(machine),
+                        new Resend(machine),
+                        new Forget(machine)));
     }
 }

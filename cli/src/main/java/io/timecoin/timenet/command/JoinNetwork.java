@@ -17,10 +17,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes the file of a network that joins a chain of others, and brings it up. */
 @Command(
@@ -86,8 +84,6 @@ final class JoinNetwork implements Callable<Integer> {
     @Option(names = "--timeout", paramLabel = "TIME", description = "As for timenet up.")
     private Optional<String> timeout = Optional.empty();
 
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     /** The tiers of masternodes. */
     enum Tier {
         FREE,
@@ -114,7 +110,8 @@ final class JoinNetwork implements Callable<Integer> {
         }
         Files.writeString(path, text(chain));
         machine.terminal().say(path + " was written; apply later edits with timenet up");
-        return spec.parent().commandLine().execute(up(path, chain).toArray(String[]::new));
+        List<String> up = up(path, chain);
+        return TimenetCommand.commandLine(machine, up).execute(up.toArray(String[]::new));
     }
 
     private JoinLine chain() {

@@ -1,8 +1,11 @@
 package io.timecoin.timenet.command;
 
 import io.timecoin.api.text.CheckedOutput;
+import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.machine.Machine;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -44,34 +47,55 @@ public final class TimenetCommand {
      * @param others commands that are not of this package
      */
     public static CommandLine commandLine(Machine machine, CommandLine... others) {
-        CommandLine program =
-                new CommandLine(new TimenetCommand())
-                        .addSubcommand(new Up(machine))
-                        .addSubcommand(new JoinNetwork(machine))
-                        .addSubcommand(new Endorse(machine))
-                        .addSubcommand(new Plan(machine))
-                        .addSubcommand(new Status(machine))
-                        .addSubcommand(new ShowConsole(machine))
-                        .addSubcommand(new Upgrade(machine))
-                        .addSubcommand(new Rollback(machine))
-                        .addSubcommand(new Recover(machine))
-                        .addSubcommand(new Logs(machine))
-                        .addSubcommand(new Kill(machine))
-                        .addSubcommand(new Stop(machine))
-                        .addSubcommand(new Start(machine))
-                        .addSubcommand(
-                                new CommandLine(new NodeTool(machine)).setStopAtPositional(true))
-                        .addSubcommand(new Down(machine))
-                        .addSubcommand(new ListNetworks(machine))
-                        .addSubcommand(new Faucet(machine))
-                        .addSubcommand(new Compose(machine))
-                        .addSubcommand(new Load(machine))
-                        .addSubcommand(
-                                new CommandLine(new ImageCommand())
-                                        .addSubcommand(new ImageBuildCommand(machine))
-                                        .addSubcommand(new ImageList(machine)))
-                        .addSubcommand(new Supervise(machine));
+        CommandLine program = commands(machine).commandLine(List.of());
         Stream.of(others).forEach(program::addSubcommand);
+        return configure(program, machine);
+    }
+
+    /** As much of the command line as these arguments need. */
+    public static CommandLine commandLine(Machine machine, List<String> arguments) {
+        return configure(commands(machine).commandLine(arguments), machine);
+    }
+
+    private static CommandTree commands(Machine machine) {
+        List<CommandTree> commands =
+                new ArrayList<>(
+                        CommandTree.leaves(
+                                new Up(machine),
+                                new JoinNetwork(machine),
+                                new Endorse(machine),
+                                new Plan(machine),
+                                new Status(machine),
+                                new ShowConsole(machine),
+                                new Upgrade(machine),
+                                new Rollback(machine),
+                                new Recover(machine),
+                                new Logs(machine),
+                                new Kill(machine),
+                                new Stop(machine),
+                                new Start(machine)));
+        commands.add(
+                new CommandTree(
+                        "node",
+                        () -> new CommandLine(new NodeTool(machine)).setStopAtPositional(true),
+                        List.of()));
+        commands.addAll(
+                CommandTree.leaves(
+                        new Down(machine),
+                        new ListNetworks(machine),
+                        new Faucet(machine),
+                        new Compose(machine),
+                        new Load(machine)));
+        commands.add(
+                CommandTree.of(
+                        new ImageCommand(),
+                        CommandTree.leaves(
+                                new ImageBuildCommand(machine), new ImageList(machine))));
+        commands.addAll(CommandTree.leaves(new Supervise(machine)));
+        return CommandTree.of(new TimenetCommand(), commands);
+    }
+
+    private static CommandLine configure(CommandLine program, Machine machine) {
         program.getCommandSpec().usageMessage().footer(FOOTER);
         return program.setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(new FailureHandler(machine.terminal()));
