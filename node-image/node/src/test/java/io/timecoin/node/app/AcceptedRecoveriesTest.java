@@ -12,7 +12,6 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.settings.RecoveryList;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,7 @@ class AcceptedRecoveriesTest {
     private final Path list;
 
     AcceptedRecoveriesTest(@TempDir Path folder) throws Exception {
-        // With short intervals a call times out after 2 s, too soon for megabytes on a busy CPU.
-        node = TestNode.network(folder, 1, Duration.ofMinutes(10)).getFirst();
+        node = TestNode.network(folder, 1).getFirst();
         NodeConfig.Peers.InFile peers =
                 (NodeConfig.Peers.InFile) node.setup(Map.of()).config().peers();
         list = peers.file().resolveSibling(RecoveryList.FILE);

@@ -75,11 +75,16 @@ final class RecoveryPlanner {
         return before.after(block, genesis.type(), genesis.admission());
     }
 
-    private void requireAllSurvivors() {
-        SortedSet<NodeId> authors = new TreeSet<>(survivors.stream().map(NodeId::of).toList());
-        if (authors.isEmpty() || authors.size() < statements.size()) {
+    static void requireOneFromEachAuthor(List<Statement> statements) {
+        long authors = statements.stream().map(Statement::author).distinct().count();
+        if (authors == 0 || authors < statements.size()) {
             throw new RecoveryRefused("a record needs exactly one statement from each survivor");
         }
+    }
+
+    private void requireAllSurvivors() {
+        requireOneFromEachAuthor(statements);
+        SortedSet<NodeId> authors = new TreeSet<>(survivors.stream().map(NodeId::of).toList());
         for (Statement statement : statements) {
             if (!statement.survivors().equals(authors)) {
                 throw new RecoveryRefused(

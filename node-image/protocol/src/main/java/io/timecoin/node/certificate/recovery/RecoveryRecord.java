@@ -53,6 +53,9 @@ public final class RecoveryRecord {
      * @throws RecoveryRefused if a signature is invalid or the statements do not fit together
      */
     public RecoveryPlan plan(Genesis genesis, SignatureVerifier signatures) {
+        List<Statement> unsigned = statements.stream().map(SignedStatement::statement).toList();
+        // First, so that thousands of copies of a statement cost no signature check.
+        RecoveryPlanner.requireOneFromEachAuthor(unsigned);
         Hash chainId = genesis.hash();
         for (SignedStatement signed : statements) {
             if (!signed.holds(chainId, signatures)) {
@@ -61,8 +64,7 @@ public final class RecoveryRecord {
                                 .formatted(NodeId.of(signed.statement().author())));
             }
         }
-        return RecoveryPlan.of(
-                genesis, statements.stream().map(SignedStatement::statement).toList(), signatures);
+        return RecoveryPlan.of(genesis, unsigned, signatures);
     }
 
     /** The binary form, in the manner of protocol.md, Types. */
