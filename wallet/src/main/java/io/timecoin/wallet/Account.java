@@ -45,7 +45,7 @@ public final class Account {
         this.pace = pace;
         this.progress = progress;
         this.outbox = new Outbox(file, node, pace, progress);
-        this.keys = file.wallet().keys();
+        this.keys = file.keys();
     }
 
     /** The derived addresses in their order, then the imported ones. */

@@ -80,21 +80,23 @@ public record Wallet(
 
     /** Every key by its address: the derived ones in their order, then the imported ones. */
     public Map<Address, OwnedKey> keys() {
+        return keys(new DerivedKeys(this));
+    }
+
+    Map<Address, OwnedKey> keys(DerivedKeys known) {
         Map<Address, OwnedKey> keys = new LinkedHashMap<>();
-        Stream.concat(derive(0, derived), imported.stream().map(OwnedKey::of))
+        Stream.concat(known.first(derived).stream(), imported.stream().map(OwnedKey::of))
                 .forEach(key -> keys.put(key.address(network), key));
         return keys;
     }
 
     /** The addresses of the recovery phrase from index {@code from} up to, not including, {@code to}. */
     public List<Address> addresses(int from, int to) {
-        return derive(from, to).map(key -> key.address(network)).toList();
-    }
-
-    private Stream<OwnedKey> derive(int from, int to) {
         Bytes seed = mnemonic.seed();
         return IntStream.range(from, to)
-                .mapToObj(index -> OwnedKey.of(KeyDerivation.key(seed, network, index)));
+                .mapToObj(index ->
+                        OwnedKey.of(KeyDerivation.key(seed, network, index)).address(network))
+                .toList();
     }
 
     /** The outputs that pending spends use up. */

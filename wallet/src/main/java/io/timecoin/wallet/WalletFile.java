@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.wallet.WalletException.Reason;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -50,6 +52,7 @@ public final class WalletFile implements AutoCloseable {
     private WalletCipher cipher;
     private Header header;
     private Wallet wallet;
+    private Optional<DerivedKeys> derivedKeys = Optional.empty();
 
     /** What stands beside the content, and is protected by it: format, key derivation and salt. */
     private record Header(WalletCipher.Cost cost, Bytes salt) {
@@ -243,6 +246,16 @@ public final class WalletFile implements AutoCloseable {
     /** What the wallet holds now. */
     public Wallet wallet() {
         return wallet;
+    }
+
+    /** {@link Wallet#keys}, without deriving a key again while this file is open. */
+    Map<Address, OwnedKey> keys() {
+        DerivedKeys known =
+                derivedKeys
+                        .filter(keys -> keys.belongTo(wallet))
+                        .orElseGet(() -> new DerivedKeys(wallet));
+        derivedKeys = Optional.of(known);
+        return wallet.keys(known);
     }
 
     /**
