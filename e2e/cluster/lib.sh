@@ -74,9 +74,10 @@ build_cluster() {
 }
 
 # life PID prints when a live process started: together with its number that
-# names it for good, even if another gets the number later.
+# names it for good, even if another gets the number later. A zombie is
+# live until its last thread has exited.
 life() {
-    sed 's/.*) //' "/proc/$1/stat" 2>/dev/null | awk '$1 != "Z" {print $20}'
+    sed 's/.*) //' "/proc/$1/stat" 2>/dev/null | awk '$1 != "Z" || $18 > 1 {print $20}'
 }
 
 # record NAME PID notes a process that up has started.

@@ -14,12 +14,6 @@ public final class Processes {
     private static final Path PROC = Path.of("/proc");
     private static final Path BOOT_ID = PROC.resolve("sys/kernel/random/boot_id");
 
-    /** Places in {@code /proc/PID/stat}, counted from behind the name of the program: see proc(5). */
-    private static final int STATE = 0;
-
-    private static final int STARTED = 19;
-    private static final String ZOMBIE = "Z";
-
     /** Times of a start that are told twice may differ by so much: they are computed from the time of the boot. */
     private static final Duration START_TOLERANCE = Duration.ofSeconds(2);
 
@@ -96,20 +90,17 @@ public final class Processes {
         return stat(handle)
                 .flatMap(stat ->
                         StateFiles.readText(BOOT_ID)
-                                .map(boot -> boot.strip() + " " + stat.get(STARTED)));
+                                .map(boot -> boot.strip() + " " + stat.startTicks()));
     }
 
     /** A process that ended, but whose parent never asked for its result, still has a pid. */
     private static boolean runs(ProcessHandle handle) {
-        return handle.isAlive()
-                && stat(handle).filter(stat -> stat.get(STATE).equals(ZOMBIE)).isEmpty();
+        return handle.isAlive() && stat(handle).filter(ProcessStat::hasExited).isEmpty();
     }
 
-    /** What stands behind the name of the program, which may hold any sign. */
-    private static Optional<List<String>> stat(ProcessHandle handle) {
+    private static Optional<ProcessStat> stat(ProcessHandle handle) {
         try {
-            String line = Files.readString(proc(handle).resolve("stat"));
-            return Optional.of(List.of(line.substring(line.lastIndexOf(')') + 2).split(" ")));
+            return Optional.of(ProcessStat.parse(Files.readString(proc(handle).resolve("stat"))));
         } catch (IOException goneOrNoProc) {
             return Optional.empty();
         }
