@@ -51,7 +51,7 @@
     <integration-tests.timeout>15m</integration-tests.timeout>
     <!-- Seconds for all unit tests of a module. It ends what JUnit cannot: jqwik properties, constructors and fuzzers. -->
     <tests.jvm.timeout>1800</tests.jvm.timeout>
-    <!-- Most tests end before the optimizing compiler pays off. Modules that run simulations override this. -->
+    <!-- Most tests end before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- A release publishes what other programs build on, and lists what the programs are made of that people run. -->
     <library.skip>false</library.skip>

@@ -17,7 +17,6 @@
 
   <properties>
     <library.skip>true</library.skip>
-    <tests.jit>-XX:TieredStopAtLevel=4</tests.jit>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <jdeb.version>1.15</jdeb.version>
   </properties>
@@ -65,6 +64,12 @@
     <dependency>
       <groupId>io.timecoin</groupId>
       <artifactId>time-protocol</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-node-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

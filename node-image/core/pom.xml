@@ -15,10 +15,6 @@
   <name>TIME Coin: node core</name>
   <description>The pure masternode: protocol v1, chain, consensus, peers and sync as state machines.</description>
 
-  <properties>
-    <tests.jit>-XX:TieredStopAtLevel=4</tests.jit>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.timecoin</groupId>
@@ -37,6 +33,11 @@
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -17,7 +17,6 @@
 
   <properties>
     <library.skip>true</library.skip>
-    <tests.jit>-XX:TieredStopAtLevel=4</tests.jit>
   </properties>
 
   <dependencies>
