@@ -2,7 +2,11 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.timenet.image.AotCache;
+import io.timecoin.timenet.image.Distribution;
+import io.timecoin.timenet.image.NativeCode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,24 +25,32 @@ final class Launcher {
 
     static List<String> command(Class<?> program) {
         return command(
-                program, "-XX:AOTCache=" + ClassCache.FILE, "-Dtimenet.cache=" + ClassCache.FILE);
+                program, AotCache.reading(ClassCache.FILE), "-Dtimenet.cache=" + ClassCache.FILE);
     }
 
-    private static List<String> command(Class<?> program, String cacheFlag, String property) {
-        return List.of(
-                JAVA,
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx256m",
-                "-Xlog:aot=off",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                cacheFlag,
-                property,
-                "-Dtimenet.home=" + HOME,
-                "-cp",
-                classPath(program),
-                program.getName());
+    private static List<String> command(
+            Class<?> program, List<String> cacheFlags, String property) {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                JAVA,
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-Xmx256m",
+                                "-XX:-UsePerfData",
+                                "-Xlog:aot=off",
+                                "--enable-native-access=ALL-UNNAMED",
+                                "--sun-misc-unsafe-memory-access=allow"));
+        command.addAll(NativeCode.flags(HOME.resolve(Distribution.NATIVES)));
+        command.addAll(cacheFlags);
+        command.addAll(
+                List.of(
+                        property,
+                        "-Dtimenet.home=" + HOME,
+                        "-cp",
+                        classPath(program),
+                        program.getName()));
+        return command;
     }
 
     private static String classPath(Class<?> program) {
@@ -60,7 +72,7 @@ final class Launcher {
         List<String> command =
                 command(
                         io.timecoin.timenet.Timenet.class,
-                        "-XX:AOTCacheOutput=" + cache,
+                        AotCache.writing(cache),
                         "-Dtimenet.rehearsal=true");
         Command.run(command);
         assertThat(cache).isNotEmptyFile();

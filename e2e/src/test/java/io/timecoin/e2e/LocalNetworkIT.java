@@ -2,122 +2,56 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.timecoin.api.Calls;
-import io.timecoin.api.NodeAccess;
-import io.timecoin.api.RpcClient;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.timenet.local.SupervisorProcess;
-import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The default network of four masternodes is upgraded; {@link TourIT} has the ways in which it breaks and heals. */
+/** One local network is upgraded, watched in the console, and scaled. Each group of tests also passes alone. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(2)
 class LocalNetworkIT {
-    private static final int MASTERNODES = 4;
-
-    private final Path folder;
     private final Timenet timenet;
-    private final List<Node> nodes;
 
     LocalNetworkIT(@TempDir Path folder) {
-        this.folder = folder;
         timenet = new Timenet(folder);
-        nodes = timenet.nodes(MASTERNODES);
     }
 
-    @BeforeEach
+    @BeforeAll
     void bringUp() {
-        timenet.up().succeeded();
+        assertThat(timenet.up().succeeded().output()).contains("in a browser: http://127.0.0.1:");
     }
 
-    @AfterEach
+    @AfterAll
     void takeDown() {
         timenet.down();
     }
 
-    @Test
-    void anUpgradeUnderLoadSurvivesItsSupervisorAndIsRolledBackOnRequest() throws Exception {
-        long before = nodes.getFirst().height();
-        Path upgraded = sameFileWithImage("time-node:1.2.1");
-
-        Load.during(
-                timenet.start(Load.arguments(20)),
-                () -> {
-                    startAnUpgradeAndKillTheSupervisor();
-                    assertThat(timenet.run("up", upgraded.toString()).succeeded().output())
-                            .contains("RolloutComplete");
-                });
-
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.1"));
-        TimeNetworkStatus after = status();
-        assertThat(after.version()).isEqualTo("1.2.1");
-        assertThat(after.history().getFirst().waves()).isEqualTo(MASTERNODES);
-        assertThat(nodes.getFirst().height()).isGreaterThan(before);
-        assertOneHash();
-
-        timenet.run("rollback").succeeded();
-        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
-
-        assertJsonOpensTheNetwork();
-    }
-
-    private void assertJsonOpensTheNetwork() throws Exception {
-        JsonNode access =
-                new JsonMapper()
-                        .readTree(
-                                timenet.shell("./timenet up -o json 2>/dev/null")
-                                        .succeeded()
-                                        .output());
-
-        assertThat(access.path("masternodes")).hasSize(MASTERNODES);
-        assertThat(access.path("consoleUrl").asText()).contains("#key=");
-        NodeAccess node =
-                new NodeAccess(
-                        URI.create(access.path("rpcUrl").asText()),
-                        Optional.of(access.path("token").asText()));
-        try (RpcClient client = new RpcClient(node)) {
-            assertThat(client.call(Calls.genesis()).hash().toHex())
-                    .isEqualTo(access.path("chainId").asText());
+    @Nested
+    @Order(1)
+    class Rollout extends RolloutScenarios {
+        Rollout() {
+            super(timenet);
         }
     }
 
-    private void startAnUpgradeAndKillTheSupervisor() {
-        RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
-        Eventually.await(
-                "a masternode with the new version",
-                () -> nodes.stream().anyMatch(node -> node.version().equals("1.2.1")));
-        assertThat(upgrade.terminate().output())
-                .contains("it goes on in the background", "timenet status --watch -n testnet");
-        ProcessHandle supervisor = supervisor().orElseThrow();
-        assertThat(supervisor.destroyForcibly()).isTrue();
-        Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
-        assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
+    @Nested
+    @Order(2)
+    class Console extends ConsoleScenarios {
+        Console() {
+            super(timenet);
+        }
     }
 
-    private TimeNetworkStatus status() {
-        return Optional.ofNullable(timenet.status().getStatus()).orElseThrow();
-    }
-
-    private Path sameFileWithImage(String image) throws IOException {
-        String file = Files.readString(timenet.testnet()).replace("time-node:1.2.0", image);
-        return Files.writeString(folder.resolve("changed.yaml"), file);
-    }
-
-    private Optional<ProcessHandle> supervisor() {
-        return new SupervisorProcess(new NetworkFolder(timenet.stateFolder())).running();
-    }
-
-    private void assertOneHash() {
-        Eventually.await("one hash at one height", () -> Node.agree(nodes));
+    /** Last, because it replaces gold-0. */
+    @Nested
+    @Order(3)
+    class Scaling extends ScalingScenarios {
+        Scaling() {
+            super(timenet);
+        }
     }
 }

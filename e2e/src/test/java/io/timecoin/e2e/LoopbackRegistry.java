@@ -1,5 +1,6 @@
 package io.timecoin.e2e;
 
+import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.cloud.tools.jib.api.Containerizer;
@@ -60,6 +61,11 @@ final class LoopbackRegistry implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpsServer server;
     private final HttpContext api;
+
+    static {
+        // Images are large, and Java's own TLS and SHA-256 are slow under C1.
+        AmazonCorrettoCryptoProvider.install();
+    }
 
     /** Starts it with a certificate of its own, in a folder. */
     LoopbackRegistry(Path folder) throws IOException, GeneralSecurityException {

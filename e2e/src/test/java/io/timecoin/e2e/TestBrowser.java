@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A browser of this machine, without a window. For the thread that opened it. */
+/** A browser of this machine, without a window. For one thread at a time. */
 final class TestBrowser implements AutoCloseable {
     private static final List<String> PROGRAMS =
             List.of("chromium", "chromium-browser", "google-chrome");
@@ -27,16 +27,10 @@ final class TestBrowser implements AutoCloseable {
 
     private final Playwright playwright;
     private final Browser browser;
-    private final BrowserContext window;
 
     private TestBrowser(Playwright playwright, Browser browser) {
         this.playwright = playwright;
         this.browser = browser;
-        this.window =
-                browser.newContext(
-                        new Browser.NewContextOptions()
-                                .setViewportSize(1_100, 720)
-                                .setColorScheme(ColorScheme.LIGHT));
     }
 
     /** Opens it; the test is skipped where there is none. */
@@ -65,12 +59,29 @@ final class TestBrowser implements AutoCloseable {
                 .findFirst();
     }
 
-    /** A new tab that shows this address. Tabs share their connections, as in a real window. */
-    Page page(String address) {
-        Page page = window.newPage();
-        page.setDefaultTimeout(LIMIT);
-        page.navigate(address);
-        return page;
+    /** A window with connections and storage of its own. */
+    Window newWindow() {
+        return new Window(
+                browser.newContext(
+                        new Browser.NewContextOptions()
+                                .setViewportSize(1_100, 720)
+                                .setColorScheme(ColorScheme.LIGHT)));
+    }
+
+    /** Its tabs share their connections, as in a real window. */
+    record Window(BrowserContext context) implements AutoCloseable {
+        /** A new tab that shows this address. */
+        Page page(String address) {
+            Page page = context.newPage();
+            page.setDefaultTimeout(LIMIT);
+            page.navigate(address);
+            return page;
+        }
+
+        @Override
+        public void close() {
+            context.close();
+        }
     }
 
     @Override

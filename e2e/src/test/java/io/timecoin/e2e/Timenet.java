@@ -1,11 +1,20 @@
 package io.timecoin.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.cli.Terminal;
 import io.timecoin.cli.machine.Directories;
+import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.machine.NetworkFolder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.timecli.TimeCli;
+import io.timecoin.timenet.local.SupervisorProcess;
 import io.timecoin.tools.release.Release;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,6 +22,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -208,11 +218,31 @@ public final class Timenet {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** The whole TimeNetwork as {@code timenet status -o json} prints it. */
+    /** The whole TimeNetwork as {@code timenet status -o json} prints it. Tests poll this, so it runs in their JVM. */
     TimeNetwork status() {
-        String output = run("status", "-o", "json").output();
-        return TimeNetworkCodec.parse(
-                output.substring(output.indexOf('{'), output.lastIndexOf('}') + 1));
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        Machine machine =
+                new Machine(
+                        directories(),
+                        Path.of(Launcher.JAVA),
+                        Optional.of(Launcher.HOME),
+                        Clock.systemUTC(),
+                        new Terminal(new PrintStream(json, true, UTF_8), System.err, false));
+        io.timecoin.timenet.Timenet.run(machine, "status", "-o", "json");
+        return TimeNetworkCodec.parse(json.toString(UTF_8));
+    }
+
+    /** A path for a file of the test. */
+    Path file(String name) {
+        return folder.resolve(name);
+    }
+
+    /** Sends SIGKILL to the supervisor of the network, and waits for its exit. */
+    void killSupervisor() {
+        ProcessHandle supervisor =
+                new SupervisorProcess(new NetworkFolder(stateFolder())).running().orElseThrow();
+        assertThat(supervisor.destroyForcibly()).isTrue();
+        Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
     }
 
     /** The folder in which the state of the network stands. */

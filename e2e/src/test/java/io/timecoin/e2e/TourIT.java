@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tour of this machine, command by command from its own page: a reader gets what it shows. */
+@Order(1)
 class TourIT {
     /** The rest of the page takes a cluster. */
     private static final String END = "## The same on Kubernetes";

@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -42,34 +43,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** The {@code time-testnet} container and its Testcontainers module, with the examples of docs/testing.md. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
-@Order(1)
+@Order(3)
 class TestnetIT {
     private static final String IMAGE = "time-testnet:1.2.0-containers";
     private static final BigDecimal INITIAL = new BigDecimal("10000");
 
-    private final String volume = "time-testnet-" + UUID.randomUUID();
-    private TimeTestnetContainer testnet = restricted();
-
-    /** As Kubernetes would run it: read-only, without capabilities, its chain in a volume. */
-    private TimeTestnetContainer restricted() {
-        return new TimeTestnetContainer(IMAGE)
-                .withCreateContainerCmdModifier(create ->
-                        Objects.requireNonNull(create.getHostConfig())
-                                .withReadonlyRootfs(true)
-                                .withCapDrop(Capability.ALL)
-                                .withBinds(new Bind(volume, new Volume("/var/lib/time"))));
-    }
-
     @BeforeAll
-    void start() throws IOException {
+    void loadImage() throws IOException {
         Docker.load(IMAGE);
-        testnet.start();
     }
 
     @AfterAll
-    void removeAll() {
-        testnet.stop();
-        Docker.client().removeVolumeCmd(volume).exec();
+    void removeImage() {
         Docker.remove(IMAGE);
     }
 
@@ -88,98 +73,6 @@ class TestnetIT {
 
         assertThat(output)
                 .contains("Java version: 17", "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
-    }
-
-    @Test
-    void theCurlExampleResetsTheChainAndFundsAnAccount() throws IOException {
-        assumeTrue(Command.isThere("curl"), "no curl in PATH");
-        String chain = testnet.getChainId();
-        String script =
-                example("sh")
-                        .replace("http://localhost:24101", testnet.getRpcUrl().toString())
-                        .replace("http://localhost:24102", testnet.getControlUrl().toString());
-
-        assertThat(Command.run("bash", "-ec", script)).contains("\"txid\"", "\"result\":10025");
-
-        assertThat(testnet.getChainId()).isNotEqualTo(chain);
-        assertThat(testnet.getAccounts().stream().skip(1))
-                .hasSize(9)
-                .allSatisfy(account ->
-                        assertThat(testnet.getBalance(account)).isEqualByComparingTo(INITIAL));
-    }
-
-    @Test
-    void oneAccountPaysManyTimesAndTheRpcPortOutlivesEveryMasternode() {
-        List<String> accounts = testnet.getAccounts();
-        String receiver = newAddress();
-        int paid = 0;
-        for (String masternode : testnet.getMasternodes()) {
-            testnet.killMasternode(masternode);
-            for (int i = 0; i < 10; i++) {
-                testnet.pay(accounts.get(5), receiver, BigDecimal.ONE);
-                assertThat(testnet.getBalance(receiver))
-                        .isEqualByComparingTo(BigDecimal.valueOf(++paid));
-            }
-            testnet.startMasternode(masternode);
-        }
-        assertThat(paid).isEqualTo(40);
-    }
-
-    @Test
-    void healthFollowsTheQuorum() {
-        Eventually.await(
-                "Docker's health check passes",
-                () -> "healthy".equals(state().getHealth().getStatus()));
-
-        testnet.stopMasternode("free-0");
-        testnet.killMasternode("bronze-0");
-        Eventually.await(
-                "/health fails without a quorum",
-                () -> status(testnet.getControlUrl(), "/health") == 503);
-
-        testnet.startMasternode("free-0");
-        testnet.startMasternode("bronze-0");
-        testnet.fund(newAddress(), BigDecimal.TEN);
-        assertThat(testnet.getMasternodeLog("free-0")).isNotEmpty();
-        assertThat(status(testnet.getConsoleUrl(), "/")).isEqualTo(200);
-    }
-
-    @Test
-    void mistakesAreRefusedWithTheirReason() {
-        String account = testnet.getAccounts().get(9);
-        String stranger = newAddress();
-
-        assertThat(status(testnet.getControlUrl(), "/testnet"))
-                .as("without the token")
-                .isEqualTo(401);
-        assertThatThrownBy(() -> testnet.killMasternode("gold-7"))
-                .hasMessageContainingAll("404", "it has bronze-0");
-        assertThatThrownBy(() -> testnet.fund("TIME0", BigDecimal.ONE))
-                .hasMessageContainingAll("400", "is no address");
-        assertThatThrownBy(() -> testnet.fund(account, new BigDecimal("-1")))
-                .hasMessageContainingAll("400", "not an amount");
-        assertThatThrownBy(() -> testnet.pay(stranger, account, BigDecimal.ONE))
-                .hasMessageContainingAll("400", "not a funded account");
-        assertThatThrownBy(() -> testnet.pay(account, stranger, new BigDecimal("20000")))
-                .hasMessageContainingAll("400", "10000 TIME in 5 coins");
-        assertThatThrownBy(() -> testnet.rpc("nonsense")).isInstanceOf(TestnetException.class);
-    }
-
-    @Test
-    void itStopsCleanlyAndANewContainerResumesFromItsVolume() {
-        String receiver = newAddress();
-        String chain = testnet.getChainId();
-        testnet.fund(receiver, new BigDecimal("12.5"));
-
-        Docker.client().stopContainerCmd(testnet.getContainerId()).withTimeout(60).exec();
-        assertThat(state().getExitCodeLong()).as(testnet.getLogs()).isZero();
-        testnet.stop();
-        testnet = restricted();
-        testnet.start();
-
-        assertThat(testnet.getChainId()).isEqualTo(chain);
-        testnet.fund(receiver, BigDecimal.ONE);
-        assertThat(testnet.getBalance(receiver)).isEqualByComparingTo("13.5");
     }
 
     @Test
@@ -232,8 +125,129 @@ class TestnetIT {
         }
     }
 
-    private InspectContainerResponse.ContainerState state() {
-        return testnet.getCurrentContainerInfo().getState();
+    /** These tests share a container, which must not idle beside the others. */
+    @Nested
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    class RestrictedContainer {
+        private final String volume = "time-testnet-" + UUID.randomUUID();
+        private TimeTestnetContainer testnet = restricted();
+
+        /** As Kubernetes would run it: read-only, without capabilities, its chain in a volume. */
+        private TimeTestnetContainer restricted() {
+            return new TimeTestnetContainer(IMAGE)
+                    .withCreateContainerCmdModifier(create ->
+                            Objects.requireNonNull(create.getHostConfig())
+                                    .withReadonlyRootfs(true)
+                                    .withCapDrop(Capability.ALL)
+                                    .withBinds(new Bind(volume, new Volume("/var/lib/time"))));
+        }
+
+        @BeforeAll
+        void start() {
+            testnet.start();
+        }
+
+        @AfterAll
+        void remove() {
+            testnet.stop();
+            Docker.client().removeVolumeCmd(volume).exec();
+        }
+
+        @Test
+        void theCurlExampleResetsTheChainAndFundsAnAccount() throws IOException {
+            assumeTrue(Command.isThere("curl"), "no curl in PATH");
+            String chain = testnet.getChainId();
+            String script =
+                    example("sh")
+                            .replace("http://localhost:24101", testnet.getRpcUrl().toString())
+                            .replace("http://localhost:24102", testnet.getControlUrl().toString());
+
+            assertThat(Command.run("bash", "-ec", script)).contains("\"txid\"", "\"result\":10025");
+
+            assertThat(testnet.getChainId()).isNotEqualTo(chain);
+            assertThat(testnet.getAccounts().stream().skip(1))
+                    .hasSize(9)
+                    .allSatisfy(account ->
+                            assertThat(testnet.getBalance(account)).isEqualByComparingTo(INITIAL));
+        }
+
+        @Test
+        void oneAccountPaysManyTimesAndTheRpcPortOutlivesEveryMasternode() {
+            List<String> accounts = testnet.getAccounts();
+            String receiver = newAddress();
+            int paid = 0;
+            for (String masternode : testnet.getMasternodes()) {
+                testnet.killMasternode(masternode);
+                for (int i = 0; i < 10; i++) {
+                    testnet.pay(accounts.get(5), receiver, BigDecimal.ONE);
+                    assertThat(testnet.getBalance(receiver))
+                            .isEqualByComparingTo(BigDecimal.valueOf(++paid));
+                }
+                testnet.startMasternode(masternode);
+            }
+            assertThat(paid).isEqualTo(40);
+        }
+
+        @Test
+        void healthFollowsTheQuorum() {
+            Eventually.await(
+                    "Docker's health check passes",
+                    () -> "healthy".equals(state().getHealth().getStatus()));
+
+            testnet.stopMasternode("free-0");
+            testnet.killMasternode("bronze-0");
+            Eventually.await(
+                    "/health fails without a quorum",
+                    () -> status(testnet.getControlUrl(), "/health") == 503);
+
+            testnet.startMasternode("free-0");
+            testnet.startMasternode("bronze-0");
+            testnet.fund(newAddress(), BigDecimal.TEN);
+            assertThat(testnet.getMasternodeLog("free-0")).isNotEmpty();
+            assertThat(status(testnet.getConsoleUrl(), "/")).isEqualTo(200);
+        }
+
+        @Test
+        void mistakesAreRefusedWithTheirReason() {
+            String account = testnet.getAccounts().get(9);
+            String stranger = newAddress();
+
+            assertThat(status(testnet.getControlUrl(), "/testnet"))
+                    .as("without the token")
+                    .isEqualTo(401);
+            assertThatThrownBy(() -> testnet.killMasternode("gold-7"))
+                    .hasMessageContainingAll("404", "it has bronze-0");
+            assertThatThrownBy(() -> testnet.fund("TIME0", BigDecimal.ONE))
+                    .hasMessageContainingAll("400", "is no address");
+            assertThatThrownBy(() -> testnet.fund(account, new BigDecimal("-1")))
+                    .hasMessageContainingAll("400", "not an amount");
+            assertThatThrownBy(() -> testnet.pay(stranger, account, BigDecimal.ONE))
+                    .hasMessageContainingAll("400", "not a funded account");
+            assertThatThrownBy(() -> testnet.pay(account, stranger, new BigDecimal("20000")))
+                    .hasMessageContainingAll("400", "10000 TIME in 5 coins");
+            assertThatThrownBy(() -> testnet.rpc("nonsense")).isInstanceOf(TestnetException.class);
+        }
+
+        @Test
+        void itStopsCleanlyAndANewContainerResumesFromItsVolume() {
+            String receiver = newAddress();
+            String chain = testnet.getChainId();
+            testnet.fund(receiver, new BigDecimal("12.5"));
+
+            Docker.client().stopContainerCmd(testnet.getContainerId()).withTimeout(60).exec();
+            assertThat(state().getExitCodeLong()).as(testnet.getLogs()).isZero();
+            testnet.stop();
+            testnet = restricted();
+            testnet.start();
+
+            assertThat(testnet.getChainId()).isEqualTo(chain);
+            testnet.fund(receiver, BigDecimal.ONE);
+            assertThat(testnet.getBalance(receiver)).isEqualByComparingTo("13.5");
+        }
+
+        private InspectContainerResponse.ContainerState state() {
+            return testnet.getCurrentContainerInfo().getState();
+        }
     }
 
     private static int status(URI server, String path) {

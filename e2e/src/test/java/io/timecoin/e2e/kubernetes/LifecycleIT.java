@@ -2,8 +2,11 @@ package io.timecoin.e2e.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.Timenet;
 import io.timecoin.node.status.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,76 +15,82 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
-/** From the first apply to the deletion. */
+/** One network is restored from a backup, adopted after a deletion, given a neighbour, and deleted for good. */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Order(2)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(4)
 class LifecycleIT {
     private static final String KINDS =
             "tnet,statefulset,pod,service,configmap,secret,pvc,pdb,networkpolicy,controllerrevision";
 
     private final TestCluster cluster;
     private final TestNetwork network;
+    private final Timenet timenet;
 
-    LifecycleIT(TestCluster cluster) {
+    LifecycleIT(TestCluster cluster, @TempDir Path folder) {
         this.cluster = cluster;
         network = new TestNetwork(cluster);
+        timenet = Timenet.forClusters(folder);
     }
 
-    @AfterEach
+    @BeforeAll
+    void bringUp() {
+        cluster.client()
+                .resource(
+                        new PersistentVolumeClaimBuilder()
+                                .withNewMetadata()
+                                .withName("backups")
+                                .withNamespace(network.namespace())
+                                .endMetadata()
+                                .withNewSpec()
+                                .withAccessModes("ReadWriteOnce")
+                                .withNewResources()
+                                .addToRequests("storage", new Quantity("1Gi"))
+                                .endResources()
+                                .endSpec()
+                                .build())
+                .create();
+        network.apply(
+                network.yaml("Retain") + "  backup: {schedule: '* * * * *', claimName: backups}\n");
+        network.awaitComplete();
+    }
+
+    @AfterAll
     void remove() {
         network.remove();
     }
 
     @Test
-    void twoNetworksInOneNamespaceKeepApartAndLeaveNothingBehind() {
-        TestNetwork other = network.neighbour("other");
-        network.bringUp();
-        TimeNetworkStatus status = other.bringUp();
-        assertThat(TestNetwork.connections(status)).isEqualTo(6);
-        assertThat(genesis(other)).isPresent().isNotEqualTo(genesis(network));
-        SortedMap<String, String> before = other.uids();
+    @Order(1)
+    void aNetworkMadeFromABackupMakesBlocksAndPays() {
+        network.await("backed up", status -> TestNetwork.isTrue(status, "BackedUp"));
+        long height = network.height();
 
-        network.patch("{\"spec\": {\"rollout\": {\"strategy\": \"AllAtOnce\"}}}");
-        network.upgradeTo(Images.NEXT_NODE);
+        network.kubectl("delete", "tnet", "testnet");
+        network.kubectl("delete", "pvc", "-l", "time-coin.io/network=testnet", "--timeout=8m");
+        network.apply(network.yaml("Retain") + "  restore: {claimName: backups, rewind: true}\n");
         network.awaitComplete();
 
-        assertThat(other.uids()).isEqualTo(before);
-        assertThat(other.status().version()).isEqualTo("1.2.0");
+        assertThat(network.kubectl("get", "pvc", "-o", "jsonpath={..time-coin\\.io/restored}"))
+                .isEqualToIgnoringWhitespace("true true true true");
+        network.awaitHeight(height + 1);
         network.assertOneHash();
-        other.assertOneHash();
-
-        assertDeletionLeavesNothing();
-    }
-
-    private static Optional<String> genesis(TestNetwork network) {
-        return network.node("gold-0").map(node -> node.chain().genesisHash());
-    }
-
-    private void assertDeletionLeavesNothing() {
-        assertThat(objects()).isNotEmpty();
-
-        network.kubectl("delete", "tnet", "testnet", "other");
-
-        Eventually.await("nothing left", () -> objects().isEmpty());
-        Eventually.await(
-                "no volume left",
-                () ->
-                        cluster.client().persistentVolumes().list().getItems().stream()
-                                .noneMatch(volume ->
-                                        network.namespace()
-                                                .equals(
-                                                        volume.getSpec()
-                                                                .getClaimRef()
-                                                                .getNamespace())));
+        timenet.run(network.withOptions("load", "--rate", "2", "--seconds", "2")).succeeded();
     }
 
     @Test
+    @Order(2)
     void aRetainedNetworkGoesOnWithItsKeysAndItsChainWhenItIsMadeAgain() {
-        network.bringUp("Retain");
         Optional<String> identity = network.node("gold-0").map(NodeStatus::nodeId);
         Optional<String> genesis = genesis(network);
         long height = network.height();
@@ -99,6 +108,53 @@ class LifecycleIT {
         network.assertOneHash();
     }
 
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void twoNetworksInOneNamespaceKeepApartAndLeaveNothingBehind() {
+        TestNetwork other = network.neighbour("mixed-tiers");
+        network.kubectl(
+                "apply", "-f", cluster.manifests().resolve("networks/mixed-tiers.yaml").toString());
+        TimeNetworkStatus status = other.awaitComplete();
+        assertThat(TestNetwork.connections(status)).isEqualTo(15);
+        assertThat(genesis(other)).isPresent().isNotEqualTo(genesis(network));
+        SortedMap<String, String> before = other.uids();
+
+        network.apply(
+                network.yaml("Delete").replace(Images.NODE, Images.NEXT_NODE)
+                        + "    strategy: AllAtOnce\n");
+        network.awaitComplete();
+
+        assertThat(other.uids()).isEqualTo(before);
+        assertThat(other.status().version()).isEqualTo("1.2.0");
+        network.assertOneHash();
+        other.assertOneHash();
+
+        assertDeletionLeavesNothing();
+    }
+
+    private static Optional<String> genesis(TestNetwork network) {
+        return network.node("gold-0").map(node -> node.chain().genesisHash());
+    }
+
+    private void assertDeletionLeavesNothing() {
+        assertThat(objects()).isNotEmpty();
+
+        network.kubectl("delete", "tnet", "testnet", "mixed-tiers");
+        network.kubectl("delete", "pvc", "backups");
+
+        Eventually.await("nothing left", () -> objects().isEmpty());
+        Eventually.await(
+                "no volume left",
+                () ->
+                        cluster.client().persistentVolumes().list().getItems().stream()
+                                .noneMatch(volume ->
+                                        network.namespace()
+                                                .equals(
+                                                        volume.getSpec()
+                                                                .getClaimRef()
+                                                                .getNamespace())));
+    }
+
     /** What is labelled as the network's, as {@code kind/name}. */
     private List<String> objects() {
         return network.kubectl("get", KINDS, "-l", "time-coin.io/network=testnet", "-o", "name")
@@ -107,25 +163,23 @@ class LifecycleIT {
     }
 
     @Test
-    void everyExampleIsAcceptedAndSixMasternodesOfMixedTiersRun() throws IOException {
+    @Order(3)
+    void everyExampleIsAccepted() throws IOException {
+        TestNetwork empty = new TestNetwork(cluster);
         try (Stream<Path> files = Files.list(cluster.manifests().resolve("networks"))) {
             assertThat(files.filter(file -> file.toString().endsWith(".yaml")))
                     .isNotEmpty()
                     .allSatisfy(file ->
                             assertThat(
-                                            network.kubectl(
+                                            empty.kubectl(
                                                     "apply",
                                                     "--dry-run=server",
                                                     "-f",
                                                     file.toString()))
                                     .contains("created (server dry run)"));
+        } finally {
+            empty.remove();
         }
-        TestNetwork mixed = network.neighbour("mixed-tiers");
-
-        network.kubectl(
-                "apply", "-f", cluster.manifests().resolve("networks/mixed-tiers.yaml").toString());
-
-        assertThat(TestNetwork.connections(mixed.awaitComplete())).isEqualTo(15);
     }
 
     @Test

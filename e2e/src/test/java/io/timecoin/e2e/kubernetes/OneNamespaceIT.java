@@ -3,6 +3,7 @@ package io.timecoin.e2e.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Namespaced;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -10,7 +11,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The operator as a guest: with the rights of one namespace, under its quota and the restricted policy. Alone on the cluster. */
+/**
+ * The operator as a guest: with the rights of one namespace, under its quota and the restricted policy. Its network is then
+ * drained. Both need the cluster alone.
+ */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
 @Order(5)
@@ -37,7 +41,12 @@ class OneNamespaceIT {
     }
 
     @Test
-    void itTellsWhatTheQuotaRefusesAndGoesOnOnceThereIsRoom() {
+    void itReportsAnExceededQuotaAndItsDisruptionBudgetLimitsADrain() {
+        startOnceTheQuotaHasRoom();
+        drainAsFarAsTheQuorumAllows();
+    }
+
+    private void startOnceTheQuotaHasRoom() {
         network.kubectl(
                 "create",
                 "quota",
@@ -56,6 +65,32 @@ class OneNamespaceIT {
         network.kubectl("patch", "quota", "team", "-p", "{\"spec\":{\"hard\":{\"pods\":6}}}");
 
         assertThat(TestNetwork.connections(network.awaitComplete())).isEqualTo(6);
+    }
+
+    private void drainAsFarAsTheQuorumAllows() {
+        String node = network.pods().getFirst().getSpec().getNodeName();
+        try {
+            String said =
+                    cluster.refused(
+                            "drain",
+                            node,
+                            "--pod-selector=time-coin.io/network=testnet",
+                            "--ignore-daemonsets",
+                            "--delete-emptydir-data",
+                            "--timeout=20s");
+
+            assertThat(said).contains("Cannot evict pod", "disruption budget");
+            TimeNetworkStatus status =
+                    network.await("one masternode short", seen -> TestNetwork.ready(seen) == 3);
+            assertThat(TestNetwork.isTrue(status, "Ready")).isTrue();
+            long before = network.height();
+            Eventually.await("blocks go on", () -> network.height() > before + 2);
+        } finally {
+            cluster.kubectl("uncordon", node);
+        }
+
+        network.await("whole again", status -> TestNetwork.connections(status) == 6);
+        network.assertOneHash();
     }
 
     /** All that belongs into the namespace: the cluster's administrator has seen to the rest. */

@@ -3,10 +3,14 @@ package io.timecoin.e2e.kubernetes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.e2e.CommandResult;
 import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.Load;
 import io.timecoin.e2e.RunningCommand;
 import io.timecoin.e2e.Timenet;
 import io.timecoin.node.status.NodeStatus;
@@ -28,23 +32,29 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One network goes through failed upgrades, a killed masternode, and an upgrade whose operator is killed. */
+/**
+ * The example network, managed with {@code timenet --on}, goes through an upgrade whose operator is killed, a rollback, failed
+ * upgrades and a killed masternode.
+ */
 @OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Order(2)
+@Order(4)
 class RolloutIT {
     private final TestCluster cluster;
     private final TestNetwork network;
+    private final Timenet timenet;
 
-    RolloutIT(TestCluster cluster) {
+    RolloutIT(TestCluster cluster, @TempDir Path folder) {
         this.cluster = cluster;
         network = new TestNetwork(cluster);
+        timenet = Timenet.forClusters(folder);
     }
 
     @BeforeAll
     void bringUp() {
-        network.bringUp();
+        assertThat(run("up", timenet.testnet().toString()).succeeded().output())
+                .contains("RolloutComplete", "testnet  Running  version 1.2.0", "connections 6/6");
     }
 
     @AfterAll
@@ -59,6 +69,8 @@ class RolloutIT {
 
         assertThat(status.phase()).isEqualTo(Phase.RUNNING);
         assertThat(TestNetwork.connections(status)).isEqualTo(6);
+        assertThat(run("ls").succeeded().output()).contains("testnet  Running");
+        assertThat(run("logs", "gold-0").succeeded().output()).contains("node started");
         network.assertEncrypted();
     }
 
@@ -80,15 +92,30 @@ class RolloutIT {
     }
 
     @Test
-    void anUpgradeGoesOnWhenEveryReplicaOfTheOperatorIsKilledInTheMiddle() {
+    @Order(2)
+    void anUpgradeUnderLoadSurvivesEveryReplicaOfTheOperatorAndIsRolledBackOnRequest() {
+        assertEveryMasternodeIsReplacedOnce();
+
+        assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output())
+                .contains("nothing to do");
+        assertThat(printedStatus().version()).isEqualTo("1.2.1");
+        assertThat(run("up", timenet.testnet().toString(), "-o", "json").succeeded().output())
+                .contains(
+                        "testnet stays with time-node:1.2.1",
+                        "http://testnet-rpc." + network.namespace() + ".svc:24101")
+                .containsPattern("\"token\" : \"[0-9a-f]{64}\"");
+
+        run("rollback").succeeded();
+        assertThat(printedStatus().version()).isEqualTo("1.2.0");
+    }
+
+    private void assertEveryMasternodeIsReplacedOnce() {
         long height = network.height();
         try (PodHistory pods = network.watchPods()) {
-            network.upgradeTo(Images.NEXT_NODE);
-            network.await(
-                    "in its second wave",
-                    status -> status.rollout() != null && status.rollout().wave() == 2);
+            Load.during(
+                    timenet.start(network.withOptions(Load.arguments(5))),
+                    this::upgradeAndKillTheOperator);
 
-            killOperators();
             TimeNetworkStatus after = network.awaitComplete();
 
             assertThat(after.version()).isEqualTo("1.2.1");
@@ -103,6 +130,20 @@ class RolloutIT {
         assertThat(TestNetwork.MASTERNODES).allSatisfy(node -> assertRuns(node, "1.2.1"));
         network.assertEncrypted();
         network.assertOneHash();
+    }
+
+    private void upgradeAndKillTheOperator() {
+        try (RunningCommand upgrade =
+                timenet.start(network.withOptions("upgrade", "--image", Images.NEXT_NODE))) {
+            network.await(
+                    "in its second wave",
+                    status -> status.rollout() != null && status.rollout().wave() == 2);
+            killOperators();
+
+            assertThat(upgrade.finish().succeeded().output())
+                    .contains(
+                            "WaveStarted: wave 1 of 4", "all masternodes run " + Images.NEXT_NODE);
+        }
     }
 
     private void killOperators() {
@@ -132,11 +173,10 @@ class RolloutIT {
     }
 
     @Test
-    void itsConsoleShowsTheChainAndPausesIt(@TempDir Path folder) throws Exception {
+    void itsConsoleShowsTheChainAndPausesIt() throws Exception {
         network.patch("{\"spec\": {\"console\": {\"enabled\": true}}}");
         network.await("with a console", status -> TestNetwork.isTrue(status, "ConsoleAvailable"));
-        try (RunningCommand forward =
-                        Timenet.forClusters(folder).start(network.withOptions("console"));
+        try (RunningCommand forward = timenet.start(network.withOptions("console"));
                 HttpClient http = HttpClient.newHttpClient()) {
             URI console = URI.create(forward.awaitLine("http"));
             NodeStatus.RecentBlock block =
@@ -172,6 +212,17 @@ class RolloutIT {
                 () ->
                         !network.kubectl("get", "deployments,roles", "-o", "name")
                                 .contains("console"));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void downDeletesVolumesOnlyOnRequest() {
+        CommandResult refused = run("down");
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.output()).contains("storage.reclaim is Delete", "--data");
+
+        assertThat(run("down", "--data").succeeded().output()).contains("is down and removed");
+        assertThat(run("status").exitCode()).isEqualTo(3);
     }
 
     private void assertTakenBack(String image, String reason) {
@@ -216,5 +267,19 @@ class RolloutIT {
         assertThat(network.node(masternode))
                 .as(masternode)
                 .hasValueSatisfying(node -> assertThat(node.version()).isEqualTo(version));
+    }
+
+    private TimeNetworkStatus printedStatus() {
+        String printed = run("status", "-o", "json").succeeded().output();
+        TimeNetwork shown =
+                TimeNetworkCodec.parse(
+                        printed.substring(printed.indexOf('{'), printed.lastIndexOf('}') + 1));
+        TimeNetworkStatus status = requireNonNull(shown.getStatus());
+        assertThat(status.phase()).isEqualTo(Phase.RUNNING);
+        return status;
+    }
+
+    private CommandResult run(String... arguments) {
+        return timenet.run(network.withOptions(arguments));
     }
 }

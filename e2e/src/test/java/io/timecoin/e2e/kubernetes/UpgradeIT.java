@@ -22,7 +22,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code timenet release} ships.
  */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Isolated("it replaces the operator, and other tests would take the CPU that a block needs")
+@Isolated(
+        "it replaces the operator for good, and other tests would take the CPU that a block needs")
 class UpgradeIT {
     /** Long enough for a block beside a starting Pod on a shared machine; short enough that a stalled chain misses a slot. */
     private static final String BLOCK_INTERVAL = "blockInterval: 5s";
@@ -40,7 +41,6 @@ class UpgradeIT {
     @AfterEach
     void remove() {
         network.remove();
-        cluster.installOperator(cluster.manifests());
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 /** A network over the workers of several zones. */
 @OnCluster(ClusterLayout.THREE_ZONES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(4)
+@Order(3)
 class WorkersIT {
     private static final int ZONES = 3;
     private static final ExternalProgram DOCKER =

@@ -21,7 +21,7 @@ class FaultsDocumentTest {
 
     /** A class, a method of it, or after an ellipsis a method of the class named last. */
     private static final Pattern TEST =
-            Pattern.compile("`(?:(\\w+(?:Test|IT))|…)(?:\\.(\\w+))?(?: [^`]*)?`");
+            Pattern.compile("`(?:(\\w+(?:Test|IT|Scenarios))|…)(?:\\.(\\w+))?(?: [^`]*)?`");
 
     private static final Pattern SCENARIO = Pattern.compile("\\[([A-Z_]{2,})]");
 

@@ -12,34 +12,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What befell networks in the field, once with processes, sockets and disks of this machine; the simulation has each of it
  * in many ways. One network of four goes through all of it.
  */
-@Order(4)
-class FieldScenariosIT {
+abstract class FaultScenarios {
     private static final List<String> NAMES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
 
     /** Room for a chain of some hundred blocks, and little more. */
     private static final String DISK_SIZE = "48m";
 
-    @TempDir private static Path folder = Path.of("");
+    private final Timenet timenet;
+    private final List<Node> nodes;
+    private final List<NodeProcess> processes;
 
-    private static Timenet timenet = new Timenet(folder);
-    private static List<Node> nodes = List.of();
-    private static List<NodeProcess> processes = List.of();
-
-    @BeforeAll
-    static void bringUp() {
-        timenet = new Timenet(folder);
-        timenet.up().succeeded();
+    FaultScenarios(Timenet timenet) {
+        this.timenet = timenet;
         NetworkFolder network = new NetworkFolder(timenet.stateFolder());
         processes = NAMES.stream().map(network::node).map(NodeProcess::new).toList();
         List<Node> bySlot = timenet.nodes(NAMES.size());
@@ -51,11 +42,6 @@ class FieldScenariosIT {
                 .filter(node -> text(node, NodeStatus::name).equals(name))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    @AfterAll
-    static void takeDown() {
-        timenet.down();
     }
 
     @AfterEach
@@ -152,7 +138,7 @@ class FieldScenariosIT {
     @Test
     void twoProcessesWithOneKey() throws IOException {
         assumeTrue(Files.isDirectory(Path.of("/proc/self")), "needs /proc to copy a process");
-        Path data = Files.createDirectories(folder.resolve("twin/data"));
+        Path data = Files.createDirectories(timenet.file("twin/data"));
         Process twin = processes.get(3).startTwin(data);
         try {
             awaitBlocks(nodes.subList(0, 3), 10);
@@ -196,7 +182,7 @@ class FieldScenariosIT {
         }
     }
 
-    private static boolean mounts(String... command) {
+    private boolean mounts(String... command) {
         boolean mounted = NodeProcess.exitCode(command) == 0;
         if (!mounted) {
             timenet.run("start", "gold-0").succeeded();
@@ -212,14 +198,14 @@ class FieldScenariosIT {
         }
     }
 
-    private static void awaitBlocks(List<Node> some, int count) {
+    private void awaitBlocks(List<Node> some, int count) {
         long goal = nodes.stream().mapToLong(Node::height).max().orElse(0) + count;
         Eventually.await(
                 "height " + goal + " at " + some,
                 () -> some.stream().allMatch(node -> node.height() >= goal));
     }
 
-    private static void awaitCaughtUp(Node node) {
+    private void awaitCaughtUp(Node node) {
         long goal = nodes.stream().mapToLong(Node::height).max().orElse(0);
         Eventually.await(
                 node + " at height " + goal + " and synced",
@@ -229,7 +215,7 @@ class FieldScenariosIT {
     }
 
     /** The height that a masternode has signed last, as another one has seen it. */
-    private static long lastSigned(String name) {
+    private long lastSigned(String name) {
         return nodes.getFirst().status().stream()
                 .flatMap(status -> status.consensus().members().stream())
                 .filter(member -> member.name().equals(name))

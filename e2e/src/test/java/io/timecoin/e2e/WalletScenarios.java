@@ -12,32 +12,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shop and a masternode owner use their wallets on a real network. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class WalletIT {
+abstract class WalletScenarios {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern SCRIPT = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
     private static final String CUSTOMER = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
 
-    private Timenet timenet = new Timenet(Path.of(""));
-    private Path folder = Path.of("");
+    private final Timenet timenet;
 
-    @BeforeAll
-    void up(@TempDir Path shared) {
-        folder = shared;
-        timenet = new Timenet(folder);
-        timenet.up().succeeded();
-    }
-
-    @AfterAll
-    void down() {
-        timenet.down();
+    WalletScenarios(Timenet timenet) {
+        this.timenet = timenet;
     }
 
     @Test
@@ -75,7 +62,7 @@ class WalletIT {
         String cli = "TIME_WALLET=owner ./time-cli ";
         Path key =
                 Files.writeString(
-                        folder.resolve("key.pem"),
+                        timenet.file("key.pem"),
                         PrivateKeyText.format(Bytes.fromHex("07".repeat(32))));
         String join = cli + "masternode join --name mine --key " + key + " --tier ";
         shell("./timenet faucet $(" + cli + "wallet create) 5000");

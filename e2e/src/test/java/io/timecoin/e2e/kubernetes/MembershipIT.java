@@ -7,20 +7,27 @@ import io.timecoin.api.JoinLine;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.Eventually;
+import io.timecoin.e2e.Load;
 import io.timecoin.e2e.Timenet;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One chain in two namespaces, whose owners know no more of each other than a line. */
+/** One chain is scaled, and then joined by an owner in a second namespace who has only its join string. */
 @OnCluster(ClusterLayout.ONE_NODE)
-@Order(3)
-class OwnersIT {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(4)
+class MembershipIT {
     private static final String SERVICES =
             "  p2p: {service: {type: NodePort, perMasternode: true}}\n";
     private static final Pattern ADDRESS = Pattern.compile("TIME0\\w+");
@@ -29,22 +36,64 @@ class OwnersIT {
     private final TestNetwork second;
     private final Timenet timenet;
 
-    OwnersIT(TestCluster cluster, @TempDir Path folder) {
+    MembershipIT(TestCluster cluster, @TempDir Path folder) {
         first = new TestNetwork(cluster);
         second = new TestNetwork(cluster);
         timenet = Timenet.forClusters(folder);
     }
 
-    @AfterEach
+    @BeforeAll
+    void bringUp() {
+        first.apply(first.yaml("Delete") + SERVICES);
+        first.awaitComplete();
+    }
+
+    @AfterAll
     void remove() {
         second.remove();
         first.remove();
     }
 
     @Test
+    @Order(1)
+    void aNetworkGrowsFromFourToSixAndShrinksBackUnderLoadAndLosesNoPayment() {
+
+        Load.during(
+                timenet.start(first.withOptions(Load.arguments(5))),
+                () -> {
+                    scaleBronze(3);
+                    awaitMembers(6);
+                    scaleBronze(1);
+                    awaitMembers(4);
+                });
+
+        first.await("of four Pods", _ -> first.pods().size() == 4);
+        first.assertOneHash();
+    }
+
+    private void scaleBronze(int replicas) {
+        first.kubectl(
+                "patch",
+                "tnet",
+                "testnet",
+                "--type=json",
+                "-p",
+                "[{\"op\":\"replace\",\"path\":\"/spec/masternodes/2/replicas\",\"value\":%d}]"
+                        .formatted(replicas));
+    }
+
+    private void awaitMembers(int members) {
+        first.await(
+                "of %d masternodes".formatted(members),
+                status -> members(status) == members && TestNetwork.isTrue(status, "Scaled"));
+    }
+
+    private static int members(TimeNetworkStatus status) {
+        return Optional.ofNullable(status.chain()).map(ChainStatus::members).orElse(0);
+    }
+
+    @Test
     void theSecondJoinsByTheAddressesOfServicesAndBothAreUpgradedAndDrainedAtOnce() {
-        first.apply(first.yaml("Delete") + SERVICES);
-        first.awaitComplete();
         second.apply(
                 joining(
                                 line(first.await(

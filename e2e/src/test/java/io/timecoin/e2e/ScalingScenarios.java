@@ -3,44 +3,27 @@ package io.timecoin.e2e;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.machine.NetworkFolder;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.timenet.local.SupervisorProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A network on this machine that grows and shrinks while it lives. */
-class ScalingIT {
-    private final Path folder;
+abstract class ScalingScenarios {
     private final Timenet timenet;
 
-    ScalingIT(@TempDir Path folder) {
-        this.folder = folder;
-        timenet = new Timenet(folder);
-    }
-
-    @BeforeEach
-    void bringUp() {
-        timenet.up().succeeded();
-    }
-
-    @AfterEach
-    void takeDown() {
-        timenet.down();
+    ScalingScenarios(Timenet timenet) {
+        this.timenet = timenet;
     }
 
     @Test
-    void growsFromFourToSixAndShrinksBackUnderLoad() {
+    void itGrowsToSixAndShrinksBackUnderLoadAndRotatesAKeyThoughItsSupervisorIsKilled() {
         Load.during(timenet.start(Load.arguments(5)), this::growAndShrink);
     }
 
@@ -74,6 +57,8 @@ class ScalingIT {
                                         "Gold, replicas: 1}",
                                         "Gold, replicas: 0}\n    - {name: gold-b, tier: Gold, replicas: 1}"));
 
+        killTheSupervisorDuringAJoin(rotated);
+
         assertThat(timenet.run("up", rotated.toString()).succeeded().output())
                 .containsSubsequence("MasternodeJoined: gold-b-0", "MasternodeLeft: gold-0");
         assertThat(chain().masternodes())
@@ -81,18 +66,11 @@ class ScalingIT {
                 .containsExactlyInAnyOrder("gold-b-0", "silver-0", "bronze-0", "free-0");
     }
 
-    @Test
-    void goesOnWhenTheSupervisorIsKilledWhileAMasternodeJoins() {
-        RunningCommand up = timenet.start("up", replicas(2).toString());
+    private void killTheSupervisorDuringAJoin(Path manifest) {
+        RunningCommand up = timenet.start("up", manifest.toString());
         Eventually.await("a masternode that joins", () -> status().scaling() != null);
-        ProcessHandle supervisor = supervisor().orElseThrow();
-        assertThat(supervisor.destroyForcibly()).isTrue();
-        up.terminate();
-        Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
-
-        timenet.run("up", replicas(2).toString()).succeeded();
-
-        assertThat(chain().members()).isEqualTo(6);
+        timenet.killSupervisor();
+        assertThat(up.terminate().output()).doesNotContain("MasternodeJoined");
     }
 
     /** The file of the network with so many masternodes in its pools bronze and free. */
@@ -107,8 +85,7 @@ class ScalingIT {
     private Path manifest(String name, UnaryOperator<String> edit) {
         try {
             return Files.writeString(
-                    folder.resolve(name + ".yaml"),
-                    edit.apply(Files.readString(timenet.testnet())));
+                    timenet.file(name + ".yaml"), edit.apply(Files.readString(timenet.testnet())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -120,9 +97,5 @@ class ScalingIT {
 
     private ChainStatus chain() {
         return requireNonNull(status().chain());
-    }
-
-    private Optional<ProcessHandle> supervisor() {
-        return new SupervisorProcess(new NetworkFolder(timenet.stateFolder())).running();
     }
 }

@@ -10,32 +10,20 @@ import io.timecoin.cli.machine.NodeFolder;
 import io.timecoin.cli.machine.StateFiles;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.Phase;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The runbook for a lost quorum, with two of four masternodes destroyed. */
-class RecoveryIT {
-
+abstract class RecoveryScenarios {
     private static final String LOST = "bronze-0,free-0";
 
-    private final Path file;
     private final Timenet timenet;
 
-    RecoveryIT(@TempDir Path folder) {
-        file = folder.resolve("recovery.json");
-        timenet = new Timenet(folder);
-    }
-
-    @AfterEach
-    void takeDown() {
-        timenet.down();
+    RecoveryScenarios(Timenet timenet) {
+        this.timenet = timenet;
     }
 
     @Test
     void theSurvivorsContinueTheChainWithEveryBlock() {
-        timenet.up().succeeded();
         destroy("bronze-0");
         destroy("free-0");
         Node gold = new Node(timenet.rpc(0));
@@ -82,7 +70,7 @@ class RecoveryIT {
                         "recover",
                         "--lost=" + LOST,
                         "--yes",
-                        "--file=" + file,
+                        "--file=" + timenet.file("recovery.json"),
                         "--rpc-url=" + timenet.rpc(slot),
                         "--rpc-cookie=" + node(masternode).cookie())
                 .succeeded();

@@ -16,43 +16,37 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * The console of a real network in a real browser. What it shows is held against the status. With {@code -Ddocs.update=true}
  * the pictures of the manual are taken anew.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(4)
-class ConsoleIT {
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class ConsoleScenarios {
     private final Timenet timenet;
     private final NetworkFolder network;
+    @AutoClose private final TestBrowser browser = TestBrowser.open();
 
-    ConsoleIT(@TempDir Path folder) {
-        timenet = new Timenet(folder);
+    /** With the console's key. */
+    private final String keyedAddress;
+
+    ConsoleScenarios(Timenet timenet) {
+        this.timenet = timenet;
         network = new NetworkFolder(timenet.stateFolder());
-    }
-
-    @BeforeAll
-    void bringUp() {
-        TestBrowser.open().close();
-        assertThat(timenet.up().succeeded().output()).contains("in a browser: http://127.0.0.1:");
-    }
-
-    @AfterAll
-    void takeDown() {
-        timenet.down();
+        keyedAddress = timenet.run("console").succeeded().output().strip();
     }
 
     @Test
     void everyPageShowsWhatTheStatusSays() {
-        try (TestBrowser browser = TestBrowser.open()) {
-            Page page = browser.page(address());
+        try (TestBrowser.Window window = browser.newWindow()) {
+            Page page = window.page(address());
             assertThat(page.locator(".verdict.well")).isVisible();
             assertShows(page, "#height", () -> chain().height());
             assertShows(page, "#missed", () -> chain().missedSlots());
@@ -81,9 +75,9 @@ class ConsoleIT {
     @Test
     void moreTabsThanABrowserHasConnectionsAllShowTheNetwork() {
         String address = address();
-        try (TestBrowser browser = TestBrowser.open()) {
+        try (TestBrowser.Window window = browser.newWindow()) {
             for (int tab = 1; tab <= 7; tab++) {
-                assertThat(browser.page(address).locator("#height")).isVisible();
+                assertThat(window.page(address).locator("#height")).isVisible();
             }
         }
     }
@@ -99,8 +93,8 @@ class ConsoleIT {
                         .succeeded()
                         .output()
                         .strip();
-        try (TestBrowser browser = TestBrowser.open()) {
-            Page page = browser.page(address());
+        try (TestBrowser.Window window = browser.newWindow()) {
+            Page page = window.page(address());
 
             page.getByRole(AriaRole.SEARCHBOX).fill(txid);
             page.keyboard().press("Enter");
@@ -126,8 +120,8 @@ class ConsoleIT {
 
     @Test
     void aMasternodeThatIsDownStandsOutAndSaysWhy() {
-        try (TestBrowser browser = TestBrowser.open()) {
-            Page page = browser.page(address());
+        try (TestBrowser.Window window = browser.newWindow()) {
+            Page page = window.page(address());
             timenet.run("stop", "free-0").succeeded();
 
             Locator row = page.locator("tr", new Page.LocatorOptions().setHasText("free-0"));
@@ -143,9 +137,10 @@ class ConsoleIT {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE)
     void anUpgradeAndAFailedOneAreFollowedToTheirEnd() {
-        try (TestBrowser browser = TestBrowser.open()) {
-            Page page = browser.page(timenet.run("console").succeeded().output().strip());
+        try (TestBrowser.Window window = browser.newWindow()) {
+            Page page = window.page(keyedAddress);
             follow(page, "Rollout");
             RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
             assertThat(page.locator(".node.busy").first()).isVisible();
@@ -176,7 +171,7 @@ class ConsoleIT {
     }
 
     private String address() {
-        return timenet.run("console").succeeded().output().strip().replaceAll("#.*", "");
+        return keyedAddress.replaceAll("#.*", "");
     }
 
     private static void follow(Page page, String link) {

@@ -1,0 +1,55 @@
+package io.timecoin.e2e;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One local network serves wallets, survives faults, and is recovered from a lost quorum. Each group of tests also passes alone. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(2)
+class LocalChainIT {
+    private final Timenet timenet;
+
+    LocalChainIT(@TempDir Path folder) {
+        timenet = new Timenet(folder);
+    }
+
+    @BeforeAll
+    void bringUp() {
+        timenet.up().succeeded();
+    }
+
+    @AfterAll
+    void takeDown() {
+        timenet.down();
+    }
+
+    @Nested
+    @Order(1)
+    class Wallets extends WalletScenarios {
+        Wallets() {
+            super(timenet);
+        }
+    }
+
+    @Nested
+    @Order(2)
+    class Faults extends FaultScenarios {
+        Faults() {
+            super(timenet);
+        }
+    }
+
+    /** Last, because it destroys two masternodes. */
+    @Nested
+    @Order(3)
+    class Recovery extends RecoveryScenarios {
+        Recovery() {
+            super(timenet);
+        }
+    }
+}

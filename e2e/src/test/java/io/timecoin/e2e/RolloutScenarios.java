@@ -1,0 +1,101 @@
+package io.timecoin.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.timecoin.api.Calls;
+import io.timecoin.api.NodeAccess;
+import io.timecoin.api.RpcClient;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** An upgrade of the default network that leaves it as it was. {@link TourIT} has a bad image. */
+abstract class RolloutScenarios {
+    private static final int MASTERNODES = 4;
+
+    private final Timenet timenet;
+    private final List<Node> nodes;
+
+    RolloutScenarios(Timenet timenet) {
+        this.timenet = timenet;
+        nodes = timenet.nodes(MASTERNODES);
+    }
+
+    @Test
+    void anUpgradeUnderLoadSurvivesItsSupervisorAndIsRolledBackOnRequest() throws Exception {
+        long before = nodes.getFirst().height();
+        Path upgraded = sameFileWithImage("time-node:1.2.1");
+
+        Load.during(
+                timenet.start(Load.arguments(20)),
+                () -> {
+                    startAnUpgradeAndKillTheSupervisor();
+                    assertThat(timenet.run("up", upgraded.toString()).succeeded().output())
+                            .contains("RolloutComplete");
+                });
+
+        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.1"));
+        TimeNetworkStatus after = status();
+        assertThat(after.version()).isEqualTo("1.2.1");
+        assertThat(after.history().getFirst().waves()).isEqualTo(MASTERNODES);
+        assertThat(nodes.getFirst().height()).isGreaterThan(before);
+        assertOneHash();
+
+        timenet.run("rollback").succeeded();
+        assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
+
+        assertJsonOpensTheNetwork();
+    }
+
+    private void assertJsonOpensTheNetwork() throws Exception {
+        JsonNode access =
+                new JsonMapper()
+                        .readTree(
+                                timenet.shell(
+                                                "./timenet up manifests/networks/testnet.yaml -o json 2>/dev/null")
+                                        .succeeded()
+                                        .output());
+
+        assertThat(access.path("masternodes")).hasSize(MASTERNODES);
+        assertThat(access.path("consoleUrl").asText()).contains("#key=");
+        NodeAccess node =
+                new NodeAccess(
+                        URI.create(access.path("rpcUrl").asText()),
+                        Optional.of(access.path("token").asText()));
+        try (RpcClient client = new RpcClient(node)) {
+            assertThat(client.call(Calls.genesis()).hash().toHex())
+                    .isEqualTo(access.path("chainId").asText());
+        }
+    }
+
+    private void startAnUpgradeAndKillTheSupervisor() {
+        RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
+        Eventually.await(
+                "a masternode with the new version",
+                () -> nodes.stream().anyMatch(node -> node.version().equals("1.2.1")));
+        assertThat(upgrade.terminate().output())
+                .contains("it goes on in the background", "timenet status --watch -n testnet");
+        timenet.killSupervisor();
+        assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
+    }
+
+    private TimeNetworkStatus status() {
+        return Optional.ofNullable(timenet.status().getStatus()).orElseThrow();
+    }
+
+    private Path sameFileWithImage(String image) throws IOException {
+        String file = Files.readString(timenet.testnet()).replace("time-node:1.2.0", image);
+        return Files.writeString(timenet.file("changed.yaml"), file);
+    }
+
+    private void assertOneHash() {
+        Eventually.await("one hash at one height", () -> Node.agree(nodes));
+    }
+}
