@@ -36,6 +36,7 @@ final class Rounds {
     private final Timeouts timeouts;
     private final Predicate<PublicKey> heard;
     private final Step<ConsensusEffect> out;
+    private final LaggingVoters lagging;
 
     private ConsensusStep step = ConsensusStep.IDLE;
     private int round;
@@ -61,6 +62,7 @@ final class Rounds {
         this.timeouts = timeouts;
         this.heard = heard;
         this.out = out;
+        this.lagging = new LaggingVoters(context.members());
     }
 
     ConsensusStep step() {
@@ -110,11 +112,15 @@ final class Rounds {
                 own.map(OwnMessages::votes).orElse(List.of()));
     }
 
-    /** Own messages, and the votes with which a node in an earlier round enters this one (consensus.md, Blocks). */
+    /** Own messages for everybody, and the votes that began this round for those who lag (consensus.md, Blocks). */
     void resend() {
         own.ifPresent(messages -> {
             messages.inOrder().forEach(this::send);
-            entry.stream().filter(vote -> !vote.voter().equals(messages.key())).forEach(this::send);
+            // Until the proposal is due, nobody is expected to have voted in this round.
+            if (step != ConsensusStep.PROPOSE) {
+                lagging.sendEntryVotes(messages.key(), entry, votes.votersSince(round).keySet())
+                        .forEach(out::add);
+            }
         });
     }
 

@@ -4,9 +4,9 @@ import java.time.Duration;
 
 /**
  * How long a node waits in each step of round 0 (consensus.md, Blocks). Each further round doubles it, up to the
- * ceiling, so that some round is long enough for any delay of the network that is below it.
+ * ceiling, and adds an eighth of the ceiling from there on: liveness needs some round to outlast any delay.
  *
- * @param resend how often own messages are sent again; it does not grow
+ * @param resend how often own messages are offered to peers again; each connection backs off from it
  */
 public record Timeouts(
         Duration propose, Duration prevote, Duration precommit, Duration ceiling, Duration resend) {
@@ -19,8 +19,8 @@ public record Timeouts(
                     Duration.ofSeconds(8),
                     Duration.ofMillis(500));
 
-    /** Doublings beyond this reach any sensible ceiling and could overflow. */
-    private static final int DOUBLINGS_MAX = 20;
+    /** Part of the ceiling that each round beyond it adds. */
+    private static final int LINEAR_PART = 8;
 
     /** Part of the block interval that a leader has for its proposal in round 0, at least. */
     private static final int PROPOSE_PART = 20;
@@ -36,8 +36,14 @@ public record Timeouts(
     }
 
     private Duration grown(Duration first, int round) {
-        Duration grown = first.multipliedBy(1L << Math.min(round, DOUBLINGS_MAX));
-        return grown.compareTo(ceiling) < 0 ? grown : ceiling;
+        Duration doubled = first;
+        int left = round;
+        for (; left > 0 && doubled.compareTo(ceiling) < 0; left--) {
+            doubled = doubled.multipliedBy(2);
+        }
+        return doubled.compareTo(ceiling) < 0
+                ? doubled
+                : ceiling.plus(ceiling.dividedBy(LINEAR_PART).multipliedBy(left));
     }
 
     /**

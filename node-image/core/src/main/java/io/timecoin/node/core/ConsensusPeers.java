@@ -1,7 +1,6 @@
 package io.timecoin.node.core;
 
 import io.timecoin.node.certificate.commit.MemberMessage;
-import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
@@ -26,18 +25,18 @@ import java.util.stream.Collectors;
 final class ConsensusPeers {
     private final PeerTable table;
     private final Step<NodeEffect> step;
-    private final ProposalPace pace;
+    private final ResendBackoff backoff;
 
     ConsensusPeers(PeerTable table, Step<NodeEffect> step) {
         this.table = table;
         this.step = step;
-        this.pace = new ProposalPace(step);
+        this.backoff = new ResendBackoff(step);
     }
 
     void broadcast(MemberMessage message) {
         List<ConnectionId> to =
                 table.ready(peer -> peer.hasCapability(Capability.CONSENSUS)).stream()
-                        .filter(peer -> isDue(peer, message))
+                        .filter(peer -> backoff.admits(peer, message))
                         .toList();
         ConsensusMessage whole = ConsensusWire.toWire(message);
         if (whole instanceof ConsensusMessage.BlockProposal proposal
@@ -65,12 +64,9 @@ final class ConsensusPeers {
                 .isPresent();
     }
 
-    private boolean isDue(ConnectionId peer, MemberMessage message) {
-        return !(message instanceof Proposal proposal) || pace.admits(peer, proposal);
-    }
-
     void send(PublicKey to, MemberMessage message) {
         connection(to)
+                .filter(peer -> backoff.admits(peer, message))
                 .ifPresent(peer -> step.add(new Act.Send(peer, ConsensusWire.toWire(message))));
     }
 
@@ -80,6 +76,10 @@ final class ConsensusPeers {
         List<ConnectionId> to =
                 known.isEmpty() ? table.ready(peer -> peer.hasCapability(Capability.RELAY)) : known;
         sendAll(to, new GetBlockProposal(height, block));
+    }
+
+    void forget(ConnectionId connection) {
+        backoff.forget(connection);
     }
 
     boolean speaksConsensus(ConnectionId connection) {

@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 final class ConsensusRouter {
     /**
-     * A peer is not answered again for this long: a late member sends everything anew every 500 ms, and needs one
+     * A peer is not answered again for this long: a late member resends all its messages together, and needs one
      * certificate for it, which may be a hundred times as long as what it answers.
      */
     private static final Duration LATE_ANSWERS_PAUSE = Duration.ofMillis(250);
@@ -55,7 +55,7 @@ final class ConsensusRouter {
             PassingOn passing,
             Step<NodeEffect> step) {
         this.own = own;
-        this.signatures = signatures;
+        this.signatures = new SignatureCache(signatures);
         this.chain = chain;
         this.driver = driver;
         this.passing = passing;

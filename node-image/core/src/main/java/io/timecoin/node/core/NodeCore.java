@@ -365,6 +365,7 @@ public final class NodeCore {
 
     private void gone(ConnectionId connection, PeerInfo peer) {
         consensus.forget(connection);
+        consensusPeers.forget(connection);
         proposals.forget(connection);
         passing.forget(connection);
         presence.gone(peer);

@@ -75,12 +75,17 @@ class ConsensusBoundsTest {
     }
 
     @Test
-    void timeoutsDoubleUpToTheirCeilingAndResendsDoNot() {
+    void timeoutsDoubleUpToTheirCeilingAndThenGrowLinearly() {
         Timeouts timeouts = Timeouts.STANDARD;
 
         assertThat(timeouts.of(Kind.PROPOSE, 0)).isEqualTo(Duration.ofMillis(600));
         assertThat(timeouts.of(Kind.PREVOTE, 2)).isEqualTo(Duration.ofMillis(1_200));
-        assertThat(timeouts.of(Kind.PRECOMMIT, Integer.MAX_VALUE)).isEqualTo(Duration.ofSeconds(8));
+        assertThat(timeouts.of(Kind.PRECOMMIT, 5)).isEqualTo(Duration.ofSeconds(8));
+        assertThat(timeouts.of(Kind.PRECOMMIT, 6)).isEqualTo(Duration.ofSeconds(9));
+        assertThat(timeouts.of(Kind.PRECOMMIT, Integer.MAX_VALUE))
+                .isEqualTo(Duration.ofSeconds(Integer.MAX_VALUE + 3L));
+        assertThat(timeouts.atInterval(Duration.ofMinutes(10)).of(Kind.PROPOSE, 0))
+                .isEqualTo(Duration.ofSeconds(8));
         assertThat(timeouts.of(Kind.RESEND, 9)).isEqualTo(Duration.ofMillis(500));
     }
 

@@ -3,6 +3,7 @@ package io.timecoin.node.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.Signer;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class HeightConsensusTest extends OneHeight {
     }
 
     @Test
-    void ownMessagesOfTwoRoundsAreSentAgainWithTheVotesThatLedToTheRound() {
+    void ownMessagesOfTwoRoundsAreSentAgainAndWhoLagsGetsTheVotesThatLedToTheRound() {
         HeightConsensus node = opened(fourth);
         for (int round = 0; round < 3; round++) {
             timeout(node, round, Kind.PROPOSE);
@@ -55,16 +56,22 @@ class HeightConsensusTest extends OneHeight {
             precommit(node, round, Optional.empty(), third);
         }
         timeout(node, 3, Kind.PROPOSE);
+        prevote(node, 3, Optional.empty(), leader);
 
         List<ConsensusEffect> effects = timeout(node, 0, Kind.RESEND);
 
         assertThat(votes(effects))
                 .containsExactly(
                         TestNetwork.prevote(context, 2, Optional.empty(), fourth),
-                        TestNetwork.prevote(context, 3, Optional.empty(), fourth),
+                        TestNetwork.prevote(context, 3, Optional.empty(), fourth));
+        List<Vote> entry =
+                List.of(
                         TestNetwork.precommit(context, 2, Optional.empty(), sorted(0)),
                         TestNetwork.precommit(context, 2, Optional.empty(), sorted(1)),
                         TestNetwork.precommit(context, 2, Optional.empty(), sorted(2)));
+        assertThat(sentTo(second, effects)).isEqualTo(entry);
+        assertThat(sentTo(third, effects)).isEqualTo(entry);
+        assertThat(sentTo(leader, effects)).isEmpty();
         assertThat(armed(effects)).containsExactly(Kind.RESEND);
     }
 

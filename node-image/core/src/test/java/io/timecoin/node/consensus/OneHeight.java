@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.HeightContext;
+import io.timecoin.node.certificate.commit.MemberMessage;
 import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.certificate.commit.Vote;
@@ -160,6 +161,15 @@ abstract class OneHeight {
                 .map(effect -> ((ConsensusEffect.Broadcast) effect).message())
                 .filter(kind::isInstance)
                 .map(kind::cast)
+                .toList();
+    }
+
+    static List<MemberMessage> sentTo(Signer receiver, List<ConsensusEffect> effects) {
+        return effects.stream()
+                .filter(ConsensusEffect.Send.class::isInstance)
+                .map(ConsensusEffect.Send.class::cast)
+                .filter(send -> send.to().equals(receiver.publicKey()))
+                .map(ConsensusEffect.Send::message)
                 .toList();
     }
 

@@ -250,8 +250,11 @@ final class SimulatedMember {
                 invariants.persists(record);
             }
             case ConsensusEffect.Broadcast(MemberMessage message) -> broadcast(message);
-            case ConsensusEffect.Send(PublicKey to, MemberMessage message) ->
+            case ConsensusEffect.Send(PublicKey to, MemberMessage message) -> {
+                if (defect != Defect.OWN_MESSAGES_ONLY_RESENT || !(message instanceof Vote)) {
                     world.send(index, network.indexOf(to), new Packet.Said(message));
+                }
+            }
             case ConsensusEffect.Arm(ConsensusTimeout timeout, var after) ->
                     world.arm(this, timeout, after);
             case ConsensusEffect.BuildBlock(int round) ->
@@ -287,18 +290,7 @@ final class SimulatedMember {
     }
 
     private void broadcast(MemberMessage message) {
-        PublicKey own = network.signers.get(index).publicKey();
-        boolean signedHere =
-                switch (message) {
-                    case Vote vote -> vote.voter().equals(own);
-                    case Proposal proposal -> proposal.proposer().equals(own);
-                    case CommitCertificate _ -> false;
-                };
-        if (signedHere) {
-            invariants.sends(index, message);
-        } else if (defect == Defect.OWN_MESSAGES_ONLY_RESENT) {
-            return;
-        }
+        invariants.sends(index, message);
         if (message instanceof Vote vote) {
             count(vote);
         }

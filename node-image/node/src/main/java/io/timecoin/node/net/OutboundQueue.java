@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -95,6 +96,11 @@ final class OutboundQueue {
         }
         fillSocket();
         watch();
+    }
+
+    /** Whether a line with these bytes waits to be written. */
+    boolean holds(byte[] line) {
+        return lines.stream().anyMatch(waiting -> Arrays.equals(waiting.bytes, line));
     }
 
     /** Whether all that was written is in the socket. */

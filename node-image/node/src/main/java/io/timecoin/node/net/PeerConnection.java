@@ -119,6 +119,11 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return encoding;
     }
 
+    /** Whether a line with these bytes still waits for the peer to read. */
+    boolean hasQueued(byte[] line) {
+        return queue.holds(line);
+    }
+
     /** Sends a line to this peer alone. */
     void send(byte[] line) {
         if (state == State.OPEN) {

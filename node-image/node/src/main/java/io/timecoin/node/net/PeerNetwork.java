@@ -16,7 +16,9 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.peers.Direction;
+import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.Encoding;
+import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.MessageCodec;
 import java.io.IOException;
@@ -136,12 +138,23 @@ public final class PeerNetwork {
         sendAll(List.of(connection), message);
     }
 
-    private static void send(PeerConnection peer, byte[] line, int receivers) {
+    private static void send(PeerConnection peer, Message message, byte[] line, int receivers) {
+        if (isResent(message) && peer.hasQueued(line)) {
+            return;
+        }
         if (receivers == 1) {
             peer.send(line);
         } else {
             peer.sendShared(line);
         }
+    }
+
+    /** Consensus repeats these until the height is decided. */
+    private static boolean isResent(Message message) {
+        return message instanceof ConsensusMessage.BlockVote
+                || message instanceof ConsensusMessage.BlockProposal
+                || message instanceof ConsensusMessage.BlockCommit
+                || message instanceof ExtensionMessage.CompactProposal;
     }
 
     /** Queues a message for several peers; it is encoded once for all that take it in the same way. */
@@ -155,6 +168,7 @@ public final class PeerNetwork {
                         .ifPresent(peer ->
                                 send(
                                         peer,
+                                        message,
                                         encoded.computeIfAbsent(
                                                 peer.encoding(), form -> encode(message, form)),
                                         targets.size()));

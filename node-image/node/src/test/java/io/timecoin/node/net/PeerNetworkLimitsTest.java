@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.net.RecordingListener.Heard.Closed;
 import io.timecoin.node.net.RecordingListener.Heard.Opened;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
+import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.MessageCodec;
@@ -26,6 +29,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** What one peer may take of a node, and what happens to one that takes more. */
@@ -103,6 +108,26 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
                     new BufferedReader(new InputStreamReader(other.getInputStream(), UTF_8));
             assertThat(reader.readLine()).startsWith("{\"PeersResponse\"");
             assertThat(reader.readLine()).isEqualTo(PING);
+        }
+    }
+
+    @Test
+    void aVoteIsNotQueuedBehindItsOwnCopy() throws Exception {
+        Message filler = new PeersResponse(Collections.nCopies(1_000, "h".repeat(200)));
+        Message vote = new BlockVote(Hash.ZERO, 1, "voter", Bytes.EMPTY, true, Optional.empty());
+        try (Socket slow = dial()) {
+            ConnectionId id = heard.next(Opened.class).id();
+            CountDownLatch queued = new CountDownLatch(1);
+            // More than the kernel's buffers take.
+            Collections.nCopies(80, filler).forEach(message -> network.send(id, message));
+            Collections.nCopies(10, vote).forEach(copy -> network.send(id, copy));
+            network.send(id, new Ping(1, 2));
+            network.together(queued::countDown);
+            queued.await();
+
+            assertThat(reader(slow).lines().takeWhile(line -> !line.equals(PING)))
+                    .filteredOn(line -> line.startsWith("{\"BlockVote\""))
+                    .hasSize(1);
         }
     }
 

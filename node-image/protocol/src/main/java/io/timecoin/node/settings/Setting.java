@@ -110,8 +110,11 @@ public enum Setting {
     CONSENSUS_RESEND(
             "consensus.resend",
             "500ms",
-            "Interval for resending the messages of an undecided height."),
-    CONSENSUS_MAX("consensus.max", "8s", "Upper limit for the consensus timeouts.");
+            "Shortest interval for resending the messages of an undecided height; it backs off to 4 s."),
+    CONSENSUS_MAX(
+            "consensus.max",
+            "8s",
+            "Consensus timeouts double up to this, then grow by an eighth of it each round.");
 
     /** What the environment variables of all settings begin with. */
     public static final String VARIABLE_PREFIX = "TIME_";

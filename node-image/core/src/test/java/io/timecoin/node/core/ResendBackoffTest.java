@@ -15,50 +15,64 @@ import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.step.Step;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-class ProposalPaceTest {
+class ResendBackoffTest {
     private static final ConnectionId PEER = new ConnectionId(1);
     private static final int SCRIPT_BYTES = 10_000;
 
     private final Signer leader = new StubSignatures().signer("leader");
     private final Step<NodeEffect> step = new Step<>();
-    private final ProposalPace pace = new ProposalPace(step);
+    private final ResendBackoff backoff = new ResendBackoff(step);
 
     @Test
     void aLargeBlockGoesToAPeerAgainOnlyWhenTheFirstCanHaveArrived() {
         Proposal large = proposal(5, 0, 200);
 
-        assertThat(admittedWithin(10_000, large)).isBetween(2, 4);
+        assertThat(sendTimes(10_000, large)).containsExactly(0, 4_500, 9_000);
     }
 
     @Test
-    void aSmallBlockGoesWithEveryRepetition() {
-        assertThat(admittedWithin(10_000, proposal(5, 0, 1))).isEqualTo(20);
+    void copiesBackOffToFourSecondsAndNeverStop() {
+        assertThat(sendTimes(17_000, proposal(5, 0, 1)))
+                .containsExactly(0, 500, 1_000, 2_000, 4_000, 8_000, 12_000, 16_000);
+    }
+
+    @Test
+    void aClockThatIsSetBackDelaysNoCopy() {
+        at(600_000);
+        backoff.admits(PEER, proposal(5, 0, 1));
+
+        at(0);
+
+        assertThat(backoff.admits(PEER, proposal(5, 0, 1))).isTrue();
     }
 
     @Test
     void aNewConnectionANewRoundAndANewHeightGetTheirsAtOnce() {
         at(0);
-        assertThat(pace.admits(PEER, proposal(5, 0, 200))).isTrue();
-        assertThat(pace.admits(PEER, proposal(5, 0, 200))).isFalse();
+        assertThat(backoff.admits(PEER, proposal(5, 0, 200))).isTrue();
+        assertThat(backoff.admits(PEER, proposal(5, 0, 200))).isFalse();
 
-        assertThat(pace.admits(new ConnectionId(2), proposal(5, 0, 200))).isTrue();
-        assertThat(pace.admits(PEER, proposal(5, 1, 200))).isTrue();
-        assertThat(pace.admits(PEER, proposal(6, 0, 200))).isTrue();
+        assertThat(backoff.admits(new ConnectionId(2), proposal(5, 0, 200))).isTrue();
+        assertThat(backoff.admits(PEER, proposal(5, 1, 200))).isTrue();
+        assertThat(backoff.admits(PEER, proposal(6, 0, 200))).isTrue();
     }
 
-    /** How often it goes to the peer when consensus sends it every 500 ms for so long. */
-    private int admittedWithin(int millis, Proposal proposal) {
-        int admitted = 0;
+    /** When it goes to the peer, in milliseconds, if consensus offers it every 500 ms for so long. */
+    private List<Integer> sendTimes(int millis, Proposal proposal) {
+        List<Integer> times = new ArrayList<>();
         for (int now = 0; now < millis; now += 500) {
             at(now);
-            admitted += pace.admits(PEER, proposal) ? 1 : 0;
+            if (backoff.admits(PEER, proposal)) {
+                times.add(now);
+            }
         }
-        return admitted;
+        return times;
     }
 
     private void at(int millis) {
@@ -86,6 +100,6 @@ class ProposalPaceTest {
                 OptionalInt.empty(),
                 List.of(),
                 leader.publicKey(),
-                leader.sign(Bytes.utf8("proposal")));
+                leader.sign(Bytes.utf8("proposal " + height + " " + round)));
     }
 }

@@ -1,0 +1,90 @@
+package io.timecoin.node.core;
+
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.MemberMessage;
+import io.timecoin.node.certificate.commit.Proposal;
+import io.timecoin.node.certificate.commit.Vote;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Spaces the copies of a vote or proposal on each connection, so that a slow height does not cause more work. Copies never
+ * stop, because peers acknowledge nothing. A new round has new messages and a new connection has had none, so both start
+ * without a delay.
+ */
+final class ResendBackoff {
+    /** After the first copy; it doubles with each further one. */
+    static final Duration INITIAL = Duration.ofMillis(250);
+
+    /** How long a peer that dropped a message may wait for it. */
+    static final Duration MAX = Duration.ofSeconds(4);
+
+    /** Bytes of a block in binary form that a busy peer reads and checks in a second, at the least. */
+    static final long BYTES_PER_SECOND = 500_000;
+
+    /** More than a voter of the largest set resends in a round. A forgotten message only loses its backoff. */
+    private static final int MAX_MESSAGES = 256;
+
+    private record Sent(Instant at, Duration backoff) {}
+
+    private final Step<NodeEffect> step;
+    private final Map<Signature, Map<ConnectionId, Sent>> sent = new BoundedMap<>(MAX_MESSAGES);
+    private long height;
+
+    ResendBackoff(Step<NodeEffect> step) {
+        this.step = step;
+    }
+
+    /** Whether the message may go to the peer now; if so, it counts as sent. */
+    boolean admits(ConnectionId to, MemberMessage message) {
+        return switch (message) {
+            case Vote vote -> admits(to, vote.height(), vote.signature(), Duration.ZERO);
+            case Proposal proposal ->
+                    admits(
+                            to,
+                            proposal.height(),
+                            proposal.signature(),
+                            transferTime(proposal.block()));
+            case CommitCertificate _ -> true;
+        };
+    }
+
+    void forget(ConnectionId connection) {
+        sent.values().forEach(byPeer -> byPeer.remove(connection));
+    }
+
+    private boolean admits(ConnectionId to, long ofHeight, Signature message, Duration atLeast) {
+        if (ofHeight != height) {
+            height = ofHeight;
+            sent.clear();
+        }
+        Map<ConnectionId, Sent> byPeer = sent.computeIfAbsent(message, _ -> new TreeMap<>());
+        Sent last = byPeer.get(to);
+        if (last != null && (isWithin(last.backoff(), last) || isWithin(atLeast, last))) {
+            return false;
+        }
+        byPeer.put(to, new Sent(step.now(), last == null ? INITIAL : doubled(last.backoff())));
+        return true;
+    }
+
+    /** A clock that was set back ends the wait. */
+    private boolean isWithin(Duration wait, Sent last) {
+        return !step.now().isBefore(last.at()) && step.now().isBefore(last.at().plus(wait));
+    }
+
+    private static Duration doubled(Duration backoff) {
+        Duration doubled = backoff.multipliedBy(2);
+        return doubled.compareTo(MAX) < 0 ? doubled : MAX;
+    }
+
+    private static Duration transferTime(Block block) {
+        return Duration.ofSeconds(BlockBudget.bytes(block)).dividedBy(BYTES_PER_SECOND);
+    }
+}
