@@ -4,6 +4,7 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.sync.BlockBuffer.Fetched;
 import io.timecoin.node.sync.SyncEffect.Arm;
 import io.timecoin.node.sync.SyncEffect.AskBlocks;
 import io.timecoin.node.sync.SyncEffect.AskStatus;
@@ -24,6 +25,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Finds out which blocks the node lacks and fetches them (consensus.md, Blocks: sync comes first).
@@ -33,6 +36,9 @@ import java.util.function.Predicate;
  * blocks are asked for in ranges, one request a peer, several peers side by side; what arrives is appended in order and
  * checked on the way. A peer that does not answer in time or sends a block that does not follow loses its proof, and
  * its range goes to another; the second is its fault beyond doubt and is blamed on it.
+ *
+ * <p>After a timeout the node is still behind, and the peer counts towards the quorum only once it has answered again: a
+ * voter that lost its disk would otherwise take a stalled sync for the end of the chain.
  *
  * <p>A peer that holds up the others is not waited for: another is asked for the same blocks. Who was slow or at fault
  * is asked after all others, also when it comes back over another connection.
@@ -56,14 +62,13 @@ public final class BlockSync {
     private final Function<CertifiedBlock, Optional<String>> appender;
     private final Backfill backfill;
     private final NavigableMap<ConnectionId, SyncPeer> peers = new TreeMap<>();
-    private final NavigableMap<Long, Fetched> fetched = new TreeMap<>();
+    private final BlockBuffer fetched = new BlockBuffer();
     private final Map<NodeId, Integer> faults = new BoundedMap<>(REMEMBERED);
     private long head;
     private long proven;
+    private long committed;
     private long answers;
     private boolean asking = true;
-
-    private record Fetched(CertifiedBlock block, ConnectionId from) {}
 
     /**
      * Starts with the chain as it stands on disk.
@@ -111,7 +116,7 @@ public final class BlockSync {
     public void membersChanged(int newQuorum, boolean isMember, Set<NodeId> members) {
         quorum = newQuorum;
         ownMember = isMember;
-        peers.replaceAll((id, peer) -> peer.asMember(members.contains(peer.node())));
+        peers.replaceAll((id, peer) -> peer.inNextSet(members.contains(peer.node())));
     }
 
     /** A connection ended; what was asked of it is asked of another. */
@@ -131,22 +136,23 @@ public final class BlockSync {
 
     /** The peer has forgotten the blocks below this height, but for the first. */
     public void keeps(ConnectionId peer, long lowest) {
-        peers.computeIfPresent(peer, (id, known) -> known.keeping(lowest));
+        peers.computeIfPresent(peer, (id, known) -> known.with(known.chain().keeping(lowest)));
     }
 
     /** The peer showed a valid certificate of this height, or said that its chain has height 0. */
     public List<SyncEffect> proved(ConnectionId peer, long height) {
-        List<SyncEffect> effects = new ArrayList<>();
-        if (peers.computeIfPresent(peer, (id, known) -> known.proved(height)) != null) {
-            advance(effects);
-        }
-        return effects;
+        return learn(peer, chain -> chain.proved(height));
     }
 
     /** The peer says that it has this height, by a certificate of voters that this node does not know. */
     public List<SyncEffect> claimed(ConnectionId peer, long height) {
+        return learn(peer, chain -> chain.claiming(height));
+    }
+
+    private List<SyncEffect> learn(ConnectionId peer, UnaryOperator<PeerChain> news) {
         List<SyncEffect> effects = new ArrayList<>();
-        if (peers.computeIfPresent(peer, (id, known) -> known.claiming(height)) != null) {
+        if (peers.computeIfPresent(peer, (id, known) -> known.with(news.apply(known.chain())))
+                != null) {
             advance(effects);
         }
         return effects;
@@ -184,7 +190,7 @@ public final class BlockSync {
     private void keep(ConnectionId from, List<CertifiedBlock> blocks, List<SyncEffect> effects) {
         answers++;
         peers.computeIfPresent(from, (id, known) -> known.idle());
-        blocks.forEach(block -> fetched.putIfAbsent(block.height(), new Fetched(block, from)));
+        fetched.add(from, blocks);
         requestMissing(effects);
         effects.add(new Arm(new BlocksArrived(), Duration.ZERO));
     }
@@ -208,7 +214,7 @@ public final class BlockSync {
             case BackfillExpired(ConnectionId peer, long end) -> backfill.expired(peer, end);
             case RequestExpired(ConnectionId peer, long start) -> {
                 if (requestOf(peer).filter(range -> range.start() == start).isPresent()) {
-                    peers.computeIfPresent(peer, (id, known) -> known.atFault());
+                    peers.computeIfPresent(peer, (id, known) -> known.timedOut());
                     effects.add(new AskStatus(peer));
                 }
             }
@@ -239,12 +245,12 @@ public final class BlockSync {
 
     /** Height that some peer proved or the operator knows of and this node lacks, or its own head. */
     public long target() {
-        return Math.max(head, Math.max(proven, trustedHeight()));
+        return Math.max(Math.max(head, proven), Math.max(committed, trustedHeight()));
     }
 
     /** Whether the node has caught up, but for a block that the others may just have decided. */
     public boolean hasCaughtUp() {
-        return !asking && head >= trustedHeight() && head >= target() - 1;
+        return !asking && head >= Math.max(committed, trustedHeight()) && head >= target() - 1;
     }
 
     private long trustedHeight() {
@@ -266,16 +272,20 @@ public final class BlockSync {
      * has. Without data from elsewhere this node cannot follow.
      */
     public OptionalLong lowestLeft() {
-        List<SyncPeer> ahead =
-                peers.values().stream().filter(peer -> peer.provenHeight() > head).toList();
-        return ahead.stream().anyMatch(peer -> peer.has(head + 1))
+        List<PeerChain> ahead = chains().filter(chain -> chain.proven() > head).toList();
+        return ahead.stream().anyMatch(chain -> chain.has(head + 1))
                 ? OptionalLong.empty()
-                : ahead.stream().mapToLong(SyncPeer::lowest).min();
+                : ahead.stream().mapToLong(PeerChain::lowest).min();
+    }
+
+    private Stream<PeerChain> chains() {
+        return peers.values().stream().map(SyncPeer::chain);
     }
 
     private void advance(List<SyncEffect> effects) {
         appendInOrder(effects);
-        proven = peers.values().stream().mapToLong(SyncPeer::provenHeight).max().orElse(0);
+        proven = chains().mapToLong(PeerChain::proven).max().orElse(0);
+        committed = chains().mapToLong(PeerChain::committed).max().orElse(0);
         requestMissing(effects);
         followClaim(effects);
         if (asking && !isBehind() && hasHeardQuorum()) {
@@ -287,14 +297,13 @@ public final class BlockSync {
     }
 
     private void appendInOrder(List<SyncEffect> effects) {
-        fetched.headMap(head, true).clear();
-        for (Fetched next = fetched.remove(head + 1);
-                next != null;
-                next = fetched.remove(head + 1)) {
-            Optional<String> refusal = appender.apply(next.block());
+        for (Optional<Fetched> next = fetched.take(head + 1);
+                next.isPresent();
+                next = fetched.take(head + 1)) {
+            Optional<String> refusal = appender.apply(next.get().block());
             if (refusal.isPresent()) {
                 fetched.clear();
-                blame(next.from(), refusal.get(), effects);
+                blame(next.get().from(), refusal.get(), effects);
                 return;
             }
             head++;
@@ -309,7 +318,7 @@ public final class BlockSync {
                                 + (long) SyncSettings.REQUESTS_AHEAD
                                         * SyncSettings.BLOCKS_PER_REQUEST);
         long next = nextMissing(head + 1);
-        while (next <= last) {
+        while (next <= last && (next == head + 1 || fetched.hasRoomFor(openRequests() + 1))) {
             BlockRange range =
                     new BlockRange(
                             next, Math.min(last, endOfGap(next, SyncSettings.BLOCKS_PER_REQUEST)));
@@ -329,7 +338,7 @@ public final class BlockSync {
         if (proven >= next || peers.values().stream().anyMatch(peer -> peer.isAsked(next))) {
             return;
         }
-        Optional<ConnectionId> claimant = idlePeer(peer -> peer.claims(next));
+        Optional<ConnectionId> claimant = idlePeer(peer -> peer.chain().claims(next));
         if (claimant.isPresent()) {
             request(
                     claimant.get(),
@@ -365,6 +374,10 @@ public final class BlockSync {
                 new Arm(new RequestExpired(peer, range.start()), settings.requestTimeout(faults)));
     }
 
+    private long openRequests() {
+        return peers.values().stream().filter(peer -> peer.request().isPresent()).count();
+    }
+
     private long nextMissing(long height) {
         long next = height;
         while (isOnItsWay(next)) {
@@ -383,19 +396,19 @@ public final class BlockSync {
 
     /** A request on a mere claim does not count: a stranger could delay every block with one. */
     private boolean isOnItsWay(long height) {
-        return fetched.containsKey(height)
+        return fetched.contains(height)
                 || peers.values().stream()
                         .flatMap(peer ->
                                 peer
                                         .request()
-                                        .filter(range -> range.start() <= peer.provenHeight())
+                                        .filter(range -> range.start() <= peer.chain().proven())
                                         .stream())
                         .anyMatch(range -> range.contains(height));
     }
 
     /** Peers that have the first block of the range will do: they answer with as many as they have. */
     private Optional<ConnectionId> idlePeerWith(BlockRange range) {
-        return idlePeer(peer -> peer.has(range.start()));
+        return idlePeer(peer -> peer.chain().has(range.start()));
     }
 
     private Optional<ConnectionId> idlePeer(Predicate<SyncPeer> fits) {
@@ -407,7 +420,7 @@ public final class BlockSync {
     }
 
     private long provenHeight(ConnectionId peer) {
-        return Optional.ofNullable(peers.get(peer)).map(SyncPeer::provenHeight).orElse(0L);
+        return Optional.ofNullable(peers.get(peer)).map(known -> known.chain().proven()).orElse(0L);
     }
 
     private Optional<BlockRange> requestOf(ConnectionId peer) {
@@ -421,7 +434,9 @@ public final class BlockSync {
 
     private int answeredMembers() {
         long others =
-                peers.values().stream().filter(peer -> peer.member() && peer.answered()).count();
+                peers.values().stream()
+                        .filter(peer -> peer.member() && peer.chain().answered())
+                        .count();
         return (int) others + (ownMember ? 1 : 0);
     }
 }

@@ -6,6 +6,9 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.ConnectionId;
@@ -18,8 +21,10 @@ import io.timecoin.node.sync.SyncTimer.BlocksArrived;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -312,6 +317,89 @@ class BlockSyncTest {
                         new AskBlocks(new ConnectionId(2), 102, 202),
                         new AskBlocks(new ConnectionId(3), 203, 303),
                         new AskBlocks(new ConnectionId(4), 304, 404));
+    }
+
+    @Test
+    void afterEveryPeerHasTimedOutItIsStillBehindAndHasHeardNoQuorum() {
+        connectBothAt(600);
+        sync.timerFired(new AskedLongEnough());
+
+        sync.timerFired(new RequestExpired(FIRST, 1));
+        sync.timerFired(new RequestExpired(SECOND, 102));
+
+        assertThat(sync.isBehind()).isTrue();
+        assertThat(sync.hasCaughtUp()).isFalse();
+        assertThat(sync.hasHeardQuorum()).isFalse();
+        assertThat(sync.proved(FIRST, 600)).contains(new AskBlocks(FIRST, 1, 101));
+        sync.proved(SECOND, 600);
+        assertThat(sync.hasHeardQuorum()).isTrue();
+    }
+
+    @Test
+    void aPeerThatWithholdsItsHeadDoesNotKeepTheNodeFromVotingOnIt() {
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.proved(FIRST, 3);
+        receive(FIRST, blocks(1, 2));
+
+        sync.timerFired(new RequestExpired(FIRST, 3));
+
+        assertThat(sync.isBehind()).isFalse();
+    }
+
+    @Test
+    void whatFormerVotersSignedIsNoTargetOnceItsPeerHasTimedOut() {
+        sync.peerReady(FIRST, NODE_ONE, false);
+        sync.proved(FIRST, 1_000_000);
+        sync.timerFired(new RequestExpired(FIRST, 1));
+
+        sync.membersChanged(QUORUM_OF_FOUR, true, Set.of(NODE_TWO));
+        sync.committed(1);
+
+        assertThat(sync.isBehind()).isFalse();
+    }
+
+    @Test
+    void asksForNothingAheadWhileFullBlocksWaitButAlwaysForTheNextBlock() {
+        connectBothAt(600);
+
+        assertThat(receive(SECOND, List.of(fullBlock(102))))
+                .as("the first peer's answer may be as large")
+                .noneMatch(AskBlocks.class::isInstance);
+
+        assertThat(receive(FIRST, List.of(fullBlock(1))))
+                .filteredOn(AskBlocks.class::isInstance)
+                .containsExactly(new AskBlocks(FIRST, 2, 101));
+    }
+
+    @Test
+    void blocksBeyondTheByteBudgetAreDroppedAndFetchedInTheirTurn() {
+        connectBothAt(105);
+        receive(
+                SECOND,
+                LongStream.rangeClosed(102, 105).mapToObj(BlockSyncTest::fullBlock).toList());
+
+        List<SyncEffect> effects = receive(FIRST, blocks(1, 101));
+
+        assertThat(appended).hasSize(103);
+        assertThat(effects)
+                .filteredOn(AskBlocks.class::isInstance)
+                .containsExactly(new AskBlocks(FIRST, 104, 105));
+    }
+
+    private void connectBothAt(long height) {
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.peerReady(SECOND, NODE_TWO, true);
+        sync.proved(FIRST, height);
+        sync.proved(SECOND, height);
+    }
+
+    private static CertifiedBlock fullBlock(long height) {
+        TxOutput large = new TxOutput(1, Bytes.of(new byte[999_000]));
+        Transaction payment = new Transaction(1, List.of(), List.of(large), 0, 0);
+        CertifiedBlock empty = block(height, 0);
+        return new CertifiedBlock(
+                new Block(empty.block().header(), Collections.nCopies(4, payment), List.of()),
+                empty.certificate());
     }
 
     /** What follows from blocks that arrive, and from appending them. */

@@ -1,6 +1,7 @@
 package io.timecoin.node.store;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
@@ -22,7 +23,10 @@ import java.util.Optional;
  */
 final class Rebuild {
     /** Blocks written at once. */
-    private static final int BATCH = 200;
+    private static final int BATCH_BLOCKS = 200;
+
+    /** Bytes of transactions that end a batch earlier: with their outputs they take some ten times as much heap. */
+    private static final long BATCH_BYTES = 1L << 20;
 
     /** Pages of certificates read at once, of up to a megabyte each. */
     private static final int PAGES = 16;
@@ -57,11 +61,14 @@ final class Rebuild {
         Column.derived().forEach(database::clear);
         database.write(writes -> writes.delete(Column.META, ChainStore.MEMBERSHIP));
         List<Step> steps = new ArrayList<>();
+        long bytes = 0;
         for (long height = 0; height <= head.height(); height++) {
             steps.add(apply(store.checked(height)));
-            if (steps.size() == BATCH || height == head.height()) {
+            bytes += steps.getLast().block().transactions().stream().mapToLong(Bincode::size).sum();
+            if (steps.size() == BATCH_BLOCKS || bytes >= BATCH_BYTES || height == head.height()) {
                 write(steps);
                 steps.clear();
+                bytes = 0;
             }
         }
         database.rows().pages(Column.APPROVALS, PAGES).forEach(this::linkCertificates);

@@ -1,0 +1,67 @@
+package io.timecoin.node.sync;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.peers.ConnectionId;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Fetched blocks that wait to be appended, within {@link #MAX_BYTES}. */
+final class BlockBuffer {
+    /** In binary form: two full blocks, which take some 25 MB of heap. */
+    static final long MAX_BYTES = 8L << 20;
+
+    record Fetched(CertifiedBlock block, ConnectionId from, long bytes) {}
+
+    private final NavigableMap<Long, Fetched> blocks = new TreeMap<>();
+    private long bytes;
+    private long lastAnswerBytes;
+
+    /** Keeps an answer. The highest blocks beyond the budget are dropped, to be fetched again in their turn. */
+    void add(ConnectionId from, List<CertifiedBlock> answer) {
+        lastAnswerBytes = 0;
+        for (CertifiedBlock block : answer) {
+            Fetched fetched = new Fetched(block, from, bytes(block));
+            lastAnswerBytes += fetched.bytes();
+            if (blocks.putIfAbsent(block.height(), fetched) == null) {
+                bytes += fetched.bytes();
+            }
+        }
+        while (bytes > MAX_BYTES && blocks.size() > 1) {
+            bytes -= blocks.pollLastEntry().getValue().bytes();
+        }
+    }
+
+    /** Whether so many further answers would fit, if each is as large as the last. */
+    boolean hasRoomFor(long answers) {
+        return bytes + answers * lastAnswerBytes <= MAX_BYTES;
+    }
+
+    boolean contains(long height) {
+        return blocks.containsKey(height);
+    }
+
+    /** Removes the blocks up to this height, and returns the one at it. */
+    Optional<Fetched> take(long height) {
+        Optional<Fetched> taken = Optional.ofNullable(blocks.get(height));
+        while (!blocks.isEmpty() && blocks.firstKey() <= height) {
+            bytes -= blocks.pollFirstEntry().getValue().bytes();
+        }
+        return taken;
+    }
+
+    void clear() {
+        blocks.clear();
+        bytes = 0;
+    }
+
+    private static long bytes(CertifiedBlock certified) {
+        long signatures = certified.certificate().signatures().size();
+        return certified.block().transactions().stream().mapToLong(Bincode::size).sum()
+                + signatures * (PublicKey.LENGTH + Signature.LENGTH);
+    }
+}
