@@ -2,12 +2,16 @@ package io.timecoin.tools.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.core.Write;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.status.NodeStatus.Payments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who approves payments, as each node tells it (api.md, Status), after masternodes have left and stores were lost. */
 class LostStoresTest {
@@ -73,6 +77,55 @@ class LostStoresTest {
                 node + " approves payments again");
 
         assertThat(node.height()).isGreaterThan(lostAt + 18);
+    }
+
+    @ParameterizedTest(name = "killed as soon as it has the blocks: {0}")
+    @ValueSource(booleans = {false, true})
+    void aMasternodeThatIsPutBackFromADiskSnapshotAbstains(boolean killed) {
+        network.startAll();
+        network.run(Duration.ofSeconds(6));
+        VirtualNode node = network.node(0);
+        VirtualDisk snapshot = new VirtualDisk(network.genesis());
+        snapshot.restore(node.disk());
+        Write staleRecord = new Write.KeepRecord(node.disk().record().orElseThrow().toBytes());
+        network.run(Duration.ofSeconds(10));
+        node.crash();
+        long lostAt = node.height();
+        if (killed) {
+            snapshot.restore(node.disk());
+        }
+        simulation.loseDisk(node);
+        node.disk().restore(snapshot);
+        node.disk().write(List.of(staleRecord));
+
+        network.start(node);
+
+        simulation.within(
+                network,
+                APPROVING,
+                () -> payments(node).approves(),
+                node + " approves payments again");
+        assertThat(node.height()).isGreaterThan(lostAt + 18);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCrashNeverMakesAMasternodeAbstain(CrashMoment moment) {
+        network.startAll();
+        VirtualNode node = network.node(0);
+        for (int writes = 0; writes < 5; writes++) {
+            node.crashAt(writes, moment);
+            simulation.within(network, APPROVING, () -> !node.isUp(), node + " crashes");
+            network.run(Duration.ofSeconds(6));
+
+            network.start(node);
+
+            simulation.within(
+                    network,
+                    Duration.ofSeconds(4),
+                    () -> payments(node).approves(),
+                    node + " approves payments at once");
+        }
     }
 
     private static Payments payments(VirtualNode node) {

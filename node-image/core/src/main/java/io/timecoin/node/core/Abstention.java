@@ -1,6 +1,8 @@
 package io.timecoin.node.core;
 
+import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.crypto.PublicKey;
@@ -11,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Keeps a masternode that has lost its consensus record from contradicting what its key has signed (consensus.md,
+ * Keeps a masternode whose consensus record is lost or stale from contradicting what its key has signed (consensus.md,
  * Blocks).
  *
  * <p>Who signed at height h had committed h − 1, so a quorum had committed h − 2. Having heard from a quorum and
@@ -43,6 +45,19 @@ final class Abstention {
         this.newest = found.record();
         this.approvesAbove = found.finality().abstainsThrough();
         this.step = step;
+        chain.recentCertificates().forEach(this::checkRecordAgainst);
+    }
+
+    /**
+     * A signature above the record shows that the disk was put back from a snapshot, which is as good as lost. A crash
+     * cannot cause one, because the record is synced before anything is sent.
+     */
+    void checkRecordAgainst(CommitCertificate certificate) {
+        boolean isAboveRecord =
+                newest.filter(record -> record.height() < certificate.height()).isPresent();
+        if (isAboveRecord && certificate.round() != RecoveryId.ROUND && hasSigned(certificate)) {
+            hasRecord = false;
+        }
     }
 
     /** Stores what the key has signed at the height being decided. */
@@ -130,9 +145,10 @@ final class Abstention {
     }
 
     private boolean hasSignedLately() {
-        return chain.recentCertificates().stream()
-                .flatMap(certificate -> certificate.signatures().stream())
-                .map(CommitSignature::voter)
-                .anyMatch(key::equals);
+        return chain.recentCertificates().stream().anyMatch(this::hasSigned);
+    }
+
+    private boolean hasSigned(CommitCertificate certificate) {
+        return certificate.signatures().stream().map(CommitSignature::voter).anyMatch(key::equals);
     }
 }

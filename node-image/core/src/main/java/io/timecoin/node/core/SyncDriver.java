@@ -225,6 +225,7 @@ final class SyncDriver {
             noticeOwnFault(block, refusal.get());
         } else {
             driver.overtaken();
+            driver.abstention().checkRecordAgainst(block.certificate());
             activity.signedHeight(block.certificate());
             step.add(new NodeReport.BlockSynced(block.height(), block.block().hash()));
         }
