@@ -214,7 +214,7 @@ public final class Finality {
     private void start() {
         for (Transaction transaction : ParentsFirst.sort(stored.pending(Pool.MAX_TRANSACTIONS))) {
             admit(transaction, PaymentSource.STORE, false);
-            pool.find(transaction.txid()).ifPresent(PendingTransaction::approve);
+            pool.find(transaction.txid()).ifPresent(PendingTransaction::restoreLock);
         }
         handover.start();
         step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_EVERY));

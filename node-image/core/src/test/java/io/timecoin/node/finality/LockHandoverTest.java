@@ -119,6 +119,25 @@ class LockHandoverTest {
         assertThat(world.finality.lockedTransactions()).containsExactly(world.payment());
     }
 
+    @Test
+    void afterARestartAPaymentIsApprovedAsSoonAsItsParentIsCertifiedAgain() {
+        Transaction parent = world.payment();
+        Transaction child = world.paymentAfter(parent);
+        world.disk.keepLocks(parent, 1);
+        world.disk.keepLocks(child, 1);
+        Finality restarted = world.restarted();
+        restarted.step(new FinalityEvent.Started(), NOW);
+        restarted.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), NOW);
+
+        world.approvals(parent, 3)
+                .forEach(batch -> restarted.step(new FinalityEvent.Approved(batch), NOW));
+
+        assertThat(restarted.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), NOW))
+                .filteredOn(FinalityEffect.Approve.class::isInstance)
+                .flatMap(approve -> ((FinalityEffect.Approve) approve).batch().txids())
+                .containsExactly(child.txid());
+    }
+
     private void begin(List<Integer> voters) {
         world.beginSet(voters);
         take(new FinalityEvent.Committed(emptyBlock()));

@@ -134,6 +134,13 @@ public final class PendingTransaction {
         promise = Promise.APPROVED;
     }
 
+    /** The store has its locks, but does not say in which set it was approved. */
+    public void restoreLock() {
+        if (promise == Promise.NONE) {
+            promise = Promise.LOCKED;
+        }
+    }
+
     /** Another set approves from now on; what was said in the one before counts no more. */
     void beginSet() {
         approvals.clear();
