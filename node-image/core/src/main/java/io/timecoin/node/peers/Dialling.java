@@ -70,6 +70,9 @@ final class Dialling {
                 await(target);
             }
         }
+        before.values().stream()
+                .filter(target -> target.configured && !targets.containsKey(target.address()))
+                .forEach(removed -> flaps.forget(removed.address()));
     }
 
     /** The wait before a dial is over. */

@@ -60,6 +60,10 @@ final class Flaps {
         }
     }
 
+    void forget(PeerAddress address) {
+        flaps.remove(address);
+    }
+
     /** Short connections in a row. */
     int drops(PeerAddress address, Instant now) {
         return find(address, now).map(Flap::drops).orElse(0);

@@ -91,6 +91,21 @@ class FlappingTest {
     }
 
     @Test
+    void aFlappingPeerIsNamedUntilItIsRemovedFromTheList() {
+        table.configure(Actors.configured(actors.highest));
+        for (int i = 0; i < Flaps.REPORTED_FROM; i++) {
+            dropYoung(actors.highest);
+            secondsUntilDial(Actors.address(actors.highest));
+        }
+
+        table.configure(Actors.configured(actors.highest));
+        assertThat(table.flapping()).hasSize(1);
+
+        table.configure();
+        assertThat(table.flapping()).isEmpty();
+    }
+
+    @Test
     void aPeerThatIsRestartedAgainAndAgainDoesNotFlap() {
         table.configure(Actors.configured(actors.highest));
 
