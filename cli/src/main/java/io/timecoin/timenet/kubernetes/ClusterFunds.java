@@ -23,9 +23,6 @@ import java.util.function.Supplier;
  * The coins of a test network of Pods.
  */
 final class ClusterFunds implements Funds {
-    /** Above the time for which a command that was killed keeps others away. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     private static final Duration RETRY = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
@@ -88,7 +85,7 @@ final class ClusterFunds implements Funds {
         FundingLeases leases = new FundingLeases();
         String holder = "timenet-" + UUID.randomUUID();
         for (Duration waited = Duration.ZERO;
-                waited.compareTo(PATIENCE) < 0;
+                waited.compareTo(LOCK_TIMEOUT) < 0;
                 waited = waited.plus(RETRY)) {
             Optional<FundingLease> lease = leases.take(client, network, holder);
             if (lease.isPresent()) {
@@ -96,8 +93,7 @@ final class ClusterFunds implements Funds {
             }
             Thread.sleep(RETRY);
         }
-        throw CommandException.failed(
-                "another command spends the coins of " + name() + " now; wait for it");
+        throw Funds.lockTimedOut(name());
     }
 
     @Override

@@ -52,12 +52,8 @@ public record LocalFunds(Machine machine, NetworkFolder network) implements Fund
 
     @Override
     public Hold lock() {
-        return StateLock.tryTake(network.fundingLock())
+        return StateLock.take(network.fundingLock(), LOCK_TIMEOUT)
                 .<Hold>map(lock -> lock::close)
-                .orElseThrow(() ->
-                        CommandException.failed(
-                                "another command spends the coins of "
-                                        + network.name()
-                                        + " now; wait for it"));
+                .orElseThrow(() -> Funds.lockTimedOut(network.name()));
     }
 }
