@@ -28,9 +28,6 @@ public record CoinSupply(GenesisFunds treasury, long value) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** A node that had no room is asked again so often: blocks are seconds apart. */
-    private static final Duration ASK_AGAIN = Duration.ofMillis(500);
-
     /** So many coins, each final. */
     public List<LoadCoin> make(int coins, int owners)
             throws WalletException, RpcException, InterruptedException {
@@ -59,7 +56,7 @@ public record CoinSupply(GenesisFunds treasury, long value) {
         List<Address> receivers = owners.stream().map(owner -> owner.address(network)).toList();
         PendingSpend spend = treasury.prepare(receivers, value);
         try (FinalityWatch watch = FinalityWatch.of(treasury.node().node(), spend.txid())) {
-            send(spend);
+            treasury.send(spend);
             if (watch.await(PATIENCE).isEmpty()) {
                 throw CommandException.failed(
                         "coins for the load were not final after " + PATIENCE.toSeconds() + " s");
@@ -70,26 +67,5 @@ public record CoinSupply(GenesisFunds treasury, long value) {
             coins.add(new LoadCoin(new OutPoint(spend.txid(), i), value, owners.get(i)));
         }
         return coins;
-    }
-
-    /** After a load, a network takes payments again when blocks have made room. */
-    private void send(PendingSpend spend) throws RpcException, InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!isTaken(spend, end)) {
-            Thread.sleep(ASK_AGAIN);
-        }
-    }
-
-    private boolean isTaken(PendingSpend spend, long end)
-            throws RpcException, InterruptedException {
-        try {
-            treasury.send(spend);
-            return true;
-        } catch (RpcException e) {
-            if (!e.isTemporary() || System.nanoTime() - end >= 0) {
-                throw e;
-            }
-            return false;
-        }
     }
 }

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The coins that the genesis of a test network pays to a key of this machine.
+ * The coins that the genesis of a test network pays to a key of this machine. Calls wait for a busy node.
  *
  * @param node the node that is asked and that takes the payments
  */
@@ -27,7 +27,8 @@ public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
     /** A treasury of the network that the node is in. */
     public static GenesisFunds of(OwnedKey key, RpcClient node)
             throws RpcException, InterruptedException {
-        return new GenesisFunds(key, node.call(Calls.genesis()), node);
+        return new GenesisFunds(
+                key, BusyRetry.call(BusyRetry.TIMEOUT, () -> node.call(Calls.genesis())), node);
     }
 
     private Address address() {
@@ -55,10 +56,10 @@ public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
 
     /** Hands a payment to the node. */
     public void send(PendingSpend spend) throws RpcException, InterruptedException {
-        node.call(Calls.send(spend.transaction()));
+        BusyRetry.call(BusyRetry.TIMEOUT, () -> node.call(Calls.send(spend.transaction())));
     }
 
     private List<Coin> coins() throws RpcException, InterruptedException {
-        return new NodeCoins(node).of(List.of(address()));
+        return BusyRetry.call(BusyRetry.TIMEOUT, () -> new NodeCoins(node).of(List.of(address())));
     }
 }

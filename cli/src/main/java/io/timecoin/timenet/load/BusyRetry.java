@@ -1,0 +1,35 @@
+package io.timecoin.timenet.load;
+
+import io.timecoin.api.RpcException;
+import java.time.Duration;
+
+/** Repeats a call while the node answers that it is busy, as it does on an overloaded machine or after a load. */
+final class BusyRetry {
+    /** Time for the blocks of a test network to make room. */
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    @FunctionalInterface
+    interface Attempt<T> {
+        T call() throws RpcException, InterruptedException;
+    }
+
+    private BusyRetry() {}
+
+    /** Fails at once unless the error is temporary, and with the last error after the timeout. */
+    static <T> T call(Duration timeout, Attempt<T> attempt)
+            throws RpcException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            try {
+                return attempt.call();
+            } catch (RpcException e) {
+                if (!e.isTemporary() || System.nanoTime() - deadline >= 0) {
+                    throw e;
+                }
+                Thread.sleep(INTERVAL);
+            }
+        }
+    }
+}
