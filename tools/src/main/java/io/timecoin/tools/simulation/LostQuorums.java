@@ -194,14 +194,12 @@ final class LostQuorums {
         RecoveryPlan rival = new Survivors(simulation, network, rivals).recover();
         Survivors survivors = new Survivors(simulation, network, ours);
         RecoveryPlan plan = survivors.recover();
-        network.heal();
 
         VirtualNode follower = network.add(network.keys().signer("follower"));
         network.start(follower);
-        network.run(A_WHILE);
-        simulation.require(
-                follower.height() < plan.id().height(),
-                "a node follows a record that it has not accepted");
+        staysBelow(simulation, network, follower, plan);
+        network.heal();
+        staysBelow(simulation, network, follower, plan);
         survivors.awaitBlocks(rival, rivals);
         Survivors.accept(follower, plan);
         survivors.awaitBlocks(plan, List.of(follower));
@@ -215,6 +213,14 @@ final class LostQuorums {
         simulation.resetBlocks(convert);
         network.start(convert);
         survivors.awaitBlocks(plan, List.of(convert));
+    }
+
+    private static void staysBelow(
+            Simulation simulation, VirtualNetwork network, VirtualNode node, RecoveryPlan plan) {
+        network.run(A_WHILE);
+        simulation.require(
+                node.height() < plan.id().height(),
+                "a node follows a record that it has not accepted");
     }
 
     private static VirtualNode leader(VirtualNetwork network, int round) {
