@@ -172,6 +172,10 @@ public final class BlockSync {
         }
         List<CertifiedBlock> wanted =
                 blocks.stream().filter(block -> range.get().contains(block.height())).toList();
+        // A peer that has timed out may still answer that request.
+        if (wanted.isEmpty() && !blocks.isEmpty() && faultsOf(peer) > 0) {
+            return effects;
+        }
         // Blocks above a gap wait unchecked, which a stranger must not be able to arrange.
         boolean isUnproven = range.get().start() > provenHeight(peer);
         if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.get().start())) {
@@ -369,9 +373,10 @@ public final class BlockSync {
     private void request(ConnectionId peer, BlockRange range, List<SyncEffect> effects) {
         peers.computeIfPresent(peer, (id, known) -> known.asked(range, answers));
         effects.add(new AskBlocks(peer, range.start(), range.end()));
-        int faults = Optional.ofNullable(peers.get(peer)).map(SyncPeer::faults).orElse(0);
         effects.add(
-                new Arm(new RequestExpired(peer, range.start()), settings.requestTimeout(faults)));
+                new Arm(
+                        new RequestExpired(peer, range.start()),
+                        settings.requestTimeout(faultsOf(peer))));
     }
 
     private long openRequests() {
@@ -417,6 +422,10 @@ public final class BlockSync {
                 .filter(entry -> fits.test(entry.getValue()))
                 .min(Comparator.comparingInt(entry -> entry.getValue().faults()))
                 .map(Map.Entry::getKey);
+    }
+
+    private int faultsOf(ConnectionId peer) {
+        return Optional.ofNullable(peers.get(peer)).map(SyncPeer::faults).orElse(0);
     }
 
     private long provenHeight(ConnectionId peer) {

@@ -336,6 +336,20 @@ class BlockSyncTest {
     }
 
     @Test
+    void aSlowPeerIsNotBlamedForAnsweringBothAnExpiredRequestAndItsRepetition() {
+        sync.peerReady(FIRST, NODE_ONE, true);
+        sync.proved(FIRST, 150);
+        sync.timerFired(new RequestExpired(FIRST, 1));
+        sync.proved(FIRST, 150);
+        receive(FIRST, blocks(1, 101));
+
+        assertThat(receive(FIRST, blocks(1, 101))).isEmpty();
+
+        receive(FIRST, blocks(102, 150));
+        assertThat(appended).hasSize(150);
+    }
+
+    @Test
     void aPeerThatWithholdsItsHeadDoesNotKeepTheNodeFromVotingOnIt() {
         sync.peerReady(FIRST, NODE_ONE, true);
         sync.proved(FIRST, 3);
