@@ -8,11 +8,13 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeException;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.BlockVerdict;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
@@ -50,7 +52,7 @@ class BlockRulesFuzzTest {
                     new TransactionRules(GENESIS.type(), GENESIS.hash(), (_, _, _) -> false));
     private static final Block RIGHT = BlockBuilder.next(GENESIS, TIP, GENESIS.memberSet());
 
-    /** On an empty pool there is one block that may follow, and the rules never throw over another. */
+    /** On an empty pool one block may follow, under the present or the next rule set. The rules never throw over another. */
     @FuzzTest(maxDuration = "30m")
     void aChangedBlockIsInvalidForAReason(FuzzedDataProvider data) {
         byte[] image = Bincode.encode(RIGHT).toArray();
@@ -64,9 +66,9 @@ class BlockRulesFuzzTest {
             return;
         }
         switch (check(block)) {
-            case BlockVerdict.Valid _ -> assertThat(block).isEqualTo(RIGHT);
+            case BlockVerdict.Valid _ -> assertThat(block).isIn(RIGHT, underNextRules());
             case BlockVerdict.Invalid invalid ->
-                    assertThat(block).as("refused as %s", invalid).isNotEqualTo(RIGHT);
+                    assertThat(block).as("refused as %s", invalid).isNotIn(RIGHT, underNextRules());
         }
     }
 
@@ -74,6 +76,20 @@ class BlockRulesFuzzTest {
     void theUnchangedBlockIsValid() {
         assertThat(check(Bincode.decodeBlock(Bincode.encode(RIGHT))))
                 .isInstanceOf(BlockVerdict.Valid.class);
+    }
+
+    private static Block underNextRules() {
+        BlockHeader header = RIGHT.header();
+        return new Block(
+                new BlockHeader(
+                        RuleSet.SECOND.number(),
+                        header.height(),
+                        header.previousHash(),
+                        header.merkleRoot(),
+                        header.timestamp(),
+                        header.blockReward()),
+                RIGHT.transactions(),
+                RIGHT.masternodeRewards());
     }
 
     private static BlockVerdict check(Block block) {
