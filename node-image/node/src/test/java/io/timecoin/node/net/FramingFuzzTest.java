@@ -43,7 +43,7 @@ class FramingFuzzTest {
         if (afterHandshake) {
             assertThat(messages).isEqualTo(expected);
         } else {
-            assertThat(expected).startsWith(messages.toArray(Bytes[]::new));
+            assertThat(messages).isEqualTo(expected.stream().limit(messages.size()).toList());
             assertThat(messages).allMatch(line -> line.length() <= WireLimits.HANDSHAKE_LINE_BYTES);
         }
         channel.finishAndReleaseAll();
