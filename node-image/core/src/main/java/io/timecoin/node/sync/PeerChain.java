@@ -42,7 +42,7 @@ record PeerChain(boolean answered, long lowest, long proven, long claimed, long 
         return new PeerChain(false, lowest, 0, 0, Math.max(committed, proven - 1));
     }
 
-    /** Voters that have left may have sold their keys, so what they signed is no longer certain. */
+    /** Only signatures of current voters make a height certain: former voters may sell their keys. */
     PeerChain inNextSet() {
         return new PeerChain(answered, lowest, proven, claimed, 0);
     }
