@@ -83,7 +83,7 @@ final class SocketUpgrade {
         pipeline.remove(HttpServerKeepAliveHandler.class);
         var _ = handshaker.handshake(channel, request);
         pipeline.addFirst(new FlushConsolidationHandler(WRITTEN_TOGETHER, true));
-        IncomingMessages incoming = new IncomingMessages(server.memory());
+        IncomingMessages incoming = new IncomingMessages(server.memory(), limits.answerTimeout());
         pipeline.addAfter(PacedWrites.NAME, "incoming", incoming);
         String requests = pipeline.context(RequestHandler.class).name();
         pipeline.addBefore(requests, "idle", WebSocketHandler.silence());

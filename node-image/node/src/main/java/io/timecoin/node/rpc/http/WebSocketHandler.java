@@ -153,13 +153,15 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
 
     private void readOrWait() {
         boolean room = inWork < MAX_IN_WORK && bytesInWork < server.limits().bodyBytes() / 2;
-        channel.config().setAutoRead(room && channel.isWritable());
+        channel.config().setAutoRead(room && channel.isWritable() && !incoming.isWaiting());
     }
 
     /** A silent client is asked whether it is still there, and let go when it does not say. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof IdleStateEvent) {
+        if (event instanceof IncomingMessages.WaitChanged) {
+            readOrWait();
+        } else if (event instanceof IdleStateEvent) {
             if (unanswered >= MAX_UNANSWERED) {
                 close(WebSocketCloseStatus.POLICY_VIOLATION);
             } else {

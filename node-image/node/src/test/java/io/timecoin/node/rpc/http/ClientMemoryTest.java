@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
@@ -142,6 +145,33 @@ class ClientMemoryTest {
         }
 
         assertThat(socket.closeStatus()).isEqualTo(1013);
+    }
+
+    @Test
+    void webSocketWaitsForMemoryThatOthersAreAboutToFree() throws Exception {
+        fillBudgetWithUploads();
+        List<RawClient> uploads = List.copyOf(clients);
+        long uploading = server.bufferedBytes();
+        RawClient socket = connect();
+        socket.upgrade(TOKEN);
+
+        try (ExecutorService sender = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<?> sent =
+                    sender.submit(() -> {
+                        socket.beginFrame(LARGEST);
+                        socket.send(" ".repeat(LARGEST));
+                        return socket;
+                    });
+            awaitBuffered(bytes -> bytes > uploading + LARGEST);
+            assertThat(largeAnswers).hasValue(0);
+            for (RawClient upload : uploads) {
+                upload.close();
+            }
+            sent.get();
+        }
+
+        awaitBuffered(bytes -> bytes == LARGE_ANSWER);
+        assertThat(largeAnswers).hasValue(1);
     }
 
     @Test

@@ -54,7 +54,8 @@ class WebSocketHandlerTest {
                                 channel,
                                 handshake,
                                 (_, _, _) -> new Listening(),
-                                new IncomingMessages(server.memory()),
+                                new IncomingMessages(
+                                        server.memory(), HttpLimits.DEFAULT.answerTimeout()),
                                 server));
     }
 
