@@ -28,6 +28,8 @@ import java.util.function.Function;
 
 /** The steps of a recovery from a lost quorum (disaster-recovery.md). Each may be repeated. */
 final class RecoveryMethods {
+    /** A record is held as staged, as a copy, decoded at three times its size, and encoded again for its hash and the store. */
+    private static final int HEAP_PER_RECORD_BYTE = 10;
 
     /** The most masternodes that a chain can have. */
     private static final int MAX_SURVIVORS = 1_000;
@@ -138,6 +140,17 @@ final class RecoveryMethods {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
                     "a record holds at most " + RecoveryRecord.MAX_BYTES + " bytes");
+        }
+        long heap = Runtime.getRuntime().maxMemory();
+        if (offset + part.length() > heap / HEAP_PER_RECORD_BYTE) {
+            staged = new ByteArrayOutputStream();
+            throw new CallException(
+                    ErrorCode.OUT_OF_RANGE,
+                    "this node's heap of %d MB holds a record of %d MB at most: restart it with a heap of %d times the record"
+                            .formatted(
+                                    heap >> 20,
+                                    (heap / HEAP_PER_RECORD_BYTE) >> 20,
+                                    HEAP_PER_RECORD_BYTE));
         }
         staged.writeBytes(part.toArray());
         return LongNode.valueOf(staged.size());
