@@ -98,7 +98,8 @@ final class Node implements AutoCloseable {
         config.trusted().ifPresent(store::require);
         StoredChain chain = storedChain(setup, store);
 
-        open.onClose(Housekeeping.start(store, config.keepBlocks())::close);
+        Housekeeping housekeeping = Housekeeping.start(store, config.keepBlocks());
+        open.onClose(housekeeping::close);
         NetworkSettings sockets = NetworkSettings.defaults(config.p2pListen().toSocket());
         PeerGateway gateway = new PeerGateway(sockets);
         open.onClose(gateway.network()::shutdown);
@@ -174,6 +175,7 @@ final class Node implements AutoCloseable {
                         setup.genesis().hash(),
                         core,
                         store,
+                        housekeeping,
                         loop,
                         clock,
                         submissions,

@@ -22,6 +22,7 @@ import io.timecoin.node.rpc.NodeQuery.Finalization;
 import io.timecoin.node.rpc.NodeUnavailableException;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.store.LedgerIndex;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +38,7 @@ record NodeQueries(
         Hash chainId,
         NodeCore core,
         ChainStore store,
+        Housekeeping housekeeping,
         EventLoop loop,
         LoopClock clock,
         Submissions submissions,
@@ -64,6 +66,11 @@ record NodeQueries(
 
     static Duration callTimeout(Genesis genesis) {
         return callTimeout(Duration.ofSeconds(genesis.blockIntervalSeconds()));
+    }
+
+    @Override
+    public Optional<String> housekeepingFailure() {
+        return housekeeping.failure();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.timecoin.node.rpc;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.api.OpenRpc;
 import io.timecoin.node.finality.Finality;
@@ -83,7 +84,9 @@ final class Endpoints {
     }
 
     private Response status() throws InterruptedException {
-        return Response.json(200, StatusCodec.toTree(node.status()));
+        ObjectNode status = (ObjectNode) StatusCodec.toTree(node.status());
+        node.housekeepingFailure().ifPresent(cause -> status.put("housekeepingFailure", cause));
+        return Response.json(200, status);
     }
 
     /** The four fields of the original API. */

@@ -33,6 +33,9 @@ public interface NodeQuery {
     /** A snapshot by the owner thread, taken now; reads no disk. */
     NodeStatus status() throws InterruptedException;
 
+    /** Why pruning or a migration has failed, until a retry succeeds. */
+    Optional<String> housekeepingFailure();
+
     /** The masternodes that decide the next height. */
     MemberSet members() throws InterruptedException;
 

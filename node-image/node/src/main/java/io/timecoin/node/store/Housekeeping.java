@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,16 +24,19 @@ public final class Housekeeping implements AutoCloseable {
     /** The payments that had to wait for a block go first. */
     private static final Duration INDEX_AFTER = Duration.ofMillis(100);
 
-    private final ChainStore store;
-    private final long kept;
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
+
+    private final BooleanSupplier step;
+    private final Duration retryAfter;
+    private volatile Optional<String> failure = Optional.empty();
     private final Semaphore wakeUps = new Semaphore(0);
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread =
             Thread.ofPlatform().name("housekeeping").daemon().unstarted(this::run);
 
-    private Housekeeping(ChainStore store, long kept) {
-        this.store = store;
-        this.kept = kept;
+    private Housekeeping(BooleanSupplier step, Duration retryAfter) {
+        this.step = step;
+        this.retryAfter = retryAfter;
     }
 
     /**
@@ -44,8 +48,15 @@ public final class Housekeeping implements AutoCloseable {
         if (kept.filter(blocks -> blocks < MIN_KEPT).isPresent()) {
             throw new IllegalArgumentException("at least " + MIN_KEPT + " blocks are kept");
         }
-        Housekeeping housekeeping = new Housekeeping(store, kept.orElse(Long.MAX_VALUE));
+        Housekeeping housekeeping =
+                start(() -> step(store, kept.orElse(Long.MAX_VALUE)), RETRY_AFTER);
         store.backlog().listen(housekeeping.wakeUps::release);
+        return housekeeping;
+    }
+
+    /** @param step returns whether there was anything to do */
+    static Housekeeping start(BooleanSupplier step, Duration retryAfter) {
+        Housekeeping housekeeping = new Housekeeping(step, retryAfter);
         housekeeping.thread.start();
         return housekeeping;
     }
@@ -54,20 +65,34 @@ public final class Housekeeping implements AutoCloseable {
         try {
             Duration pause = Duration.ZERO;
             while (await(pause)) {
-                long start = System.nanoTime();
-                pause =
-                        step()
-                                ? Duration.ofNanos(PAUSE_PER_STEP * (System.nanoTime() - start))
-                                : LOOK_EVERY;
+                pause = tryStep();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            LOG.error(
-                    "pruning and migration have stopped until the next start: {}",
-                    e.getMessage(),
-                    e);
         }
+    }
+
+    /** Returns the pause until the next step. A failure may pass, as a full disk does. */
+    private Duration tryStep() {
+        long start = System.nanoTime();
+        try {
+            boolean worked = step.getAsBoolean();
+            failure = Optional.empty();
+            return worked
+                    ? Duration.ofNanos(PAUSE_PER_STEP * (System.nanoTime() - start))
+                    : LOOK_EVERY;
+        } catch (RuntimeException e) {
+            if (failure.isEmpty()) {
+                LOG.error("pruning or migration has failed and is retried: {}", e.getMessage(), e);
+            }
+            failure = Optional.of(String.valueOf(e.getMessage()));
+            return retryAfter;
+        }
+    }
+
+    /** Why the last step failed; empty once one has succeeded. Any thread may ask. */
+    public Optional<String> failure() {
+        return failure;
     }
 
     /** Waits for the pause to end or for a block to index; false when closing. */
@@ -78,7 +103,7 @@ public final class Housekeeping implements AutoCloseable {
     }
 
     /** Returns whether there was anything to prune or to migrate. */
-    private boolean step() {
+    private static boolean step(ChainStore store, long kept) {
         store.backlog().catchUp();
         boolean pruned = store.pruneStep(store.height() - kept + 1);
         boolean migrated = store.migrateStep();

@@ -50,6 +50,8 @@ import java.util.stream.Stream;
 
 /** A masternode gold-0 of two, with one peer and the genesis of the original test network as its only block. */
 final class FakeNode implements NodeQuery {
+    volatile Optional<String> housekeepingFailure = Optional.empty();
+
     static final Member GOLD = member(1, MasternodeTier.GOLD, "gold-0");
     static final Member FREE = member(2, MasternodeTier.FREE, "free-0");
     static final Member GUEST = member(9, MasternodeTier.FREE, "guest-0");
@@ -131,6 +133,11 @@ final class FakeNode implements NodeQuery {
     /** Opens when a stuck question has been given up by the asker. */
     CountDownLatch interrupted() {
         return interrupted;
+    }
+
+    @Override
+    public Optional<String> housekeepingFailure() {
+        return housekeepingFailure;
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,6 +48,13 @@ class RpcServerTest extends ServedNode {
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.headers().firstValue("Content-Type")).contains("application/json");
         assertThat(answer.body()).isEqualToIgnoringNewLines(FakeNode.STATUS);
+    }
+
+    @Test
+    void statusNamesAFailureOfPruningOrMigration() throws Exception {
+        node.housekeepingFailure = Optional.of("the disk is full");
+
+        assertThat(get("/status").body()).contains("\"housekeepingFailure\":\"the disk is full\"");
     }
 
     @Test
