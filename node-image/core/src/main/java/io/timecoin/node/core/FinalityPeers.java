@@ -34,6 +34,10 @@ final class FinalityPeers {
         return key(connection).filter(chain::isVoter).isPresent();
     }
 
+    boolean isDialling() {
+        return table.isDialling(step.now());
+    }
+
     boolean speaksFinality(ConnectionId connection) {
         return table.peer(connection)
                 .filter(peer -> peer.hasCapability(Capability.FINALITY))

@@ -135,6 +135,10 @@ final class HeartbeatDriver {
         } else if (!heartbeats.isNewest(signed.heartbeat())) {
             heartbeats
                     .received(author, signed, step.now())
+                    .filter(_ ->
+                            heartbeats.isAttestationNeeded(
+                                    signed.heartbeat(),
+                                    member -> peers.connection(member.nodeId()).isPresent()))
                     .map(HeartbeatDriver::toWire)
                     .ifPresent(this::attest);
             if (heartbeats.isNewest(signed.heartbeat())) {
@@ -193,7 +197,7 @@ final class HeartbeatDriver {
         return peer.publicKey().filter(chain.members()::contains).isPresent();
     }
 
-    /** Standbys get no attestations: there are 16 for each heartbeat, and they would be most of a voter's traffic. */
+    /** Standbys get no attestations: there are five for each heartbeat, and they would be most of a voter's traffic. */
     private void attest(HeartbeatAttestation attestation) {
         send(
                 peers.ready(peer -> peer.publicKey().filter(key -> !isStandby(key)).isPresent()),

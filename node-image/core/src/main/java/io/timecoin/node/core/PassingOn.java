@@ -41,6 +41,12 @@ final class PassingOn {
     /** Between two looks at who is lacking; connections need a moment, and come back. */
     private static final Duration LOOK = Duration.ofSeconds(1);
 
+    /**
+     * While dials are queued, only every so many looks ask for relays: most of the missing peers are about to connect, and
+     * relaying for all of them would triple the traffic just when the node is busiest.
+     */
+    private static final int LOOKS_WHILE_DIALLING = 300;
+
     /** Less than the time after which masternodes say the same again, and more than it takes to go in a circle. */
     private static final Duration REPETITION = Duration.ofMillis(400);
 
@@ -56,6 +62,7 @@ final class PassingOn {
     private final Map<Signature, Instant> passed = new BoundedMap<>(REMEMBERED);
 
     private Instant nextLook = Instant.MIN;
+    private int skippedLooks;
 
     PassingOn(PublicKey own, LocalChain chain, PeerTable peers, Step<NodeEffect> step) {
         this.own = own;
@@ -111,7 +118,6 @@ final class PassingOn {
         Instant last = passed.remove(signature);
         boolean isDue = last == null || !step.now().isBefore(last.plus(repetition));
         passed.put(signature, isDue ? step.now() : last);
-
         return isDue;
     }
 
@@ -122,7 +128,9 @@ final class PassingOn {
         }
         boolean isFirst = nextLook.equals(Instant.MIN);
         nextLook = step.now().plus(LOOK);
-        if (!isFirst) {
+        skippedLooks++;
+        if (!isFirst && (!peers.isDialling(step.now()) || skippedLooks >= LOOKS_WHILE_DIALLING)) {
+            skippedLooks = 0;
             ask();
         }
     }

@@ -90,7 +90,7 @@ final class Presence {
         if (lacksOne) {
             watch();
         }
-        return lacksOne;
+        return lacksOne && !peers.isDialling(step.now());
     }
 
     /** Other masternodes whose connections answer pings. */

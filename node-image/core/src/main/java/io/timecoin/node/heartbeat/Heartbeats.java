@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Which voters say that they are alive, and who has seen it (protocol.md, Heartbeats, consensus.md, Membership).
@@ -31,6 +33,9 @@ public final class Heartbeats {
 
     /** So many witnesses verify a heartbeat, where the quorum is not smaller. */
     private static final int NEEDED = 3;
+
+    /** Witnesses that send their attestation: two may fail to. */
+    private static final int SENDERS = NEEDED + 2;
 
     /** The longest time between two heartbeats: three fit into the time that one counts. */
     private static final Duration LONGEST = Duration.ofSeconds(60);
@@ -239,13 +244,33 @@ public final class Heartbeats {
     private boolean isWitness(PublicKey witness, PublicKey author, Hash heartbeat) {
         int size = members.size();
         List<Member> all = members.members();
-        int first = Math.floorMod(ByteBuffer.wrap(heartbeat.bytes().toArray()).getInt(), size);
+        int first = firstWitness(heartbeat);
         for (int i = 0; i < Math.min(size, WITNESSES); i++) {
             if (all.get((first + i) % size).publicKey().equals(witness)) {
                 return !witness.equals(author);
             }
         }
         return false;
+    }
+
+    /**
+     * Whether peers need this node's attestation of the heartbeat. Each goes to every peer, so only the first few witnesses that
+     * are there send theirs.
+     */
+    public boolean isAttestationNeeded(Heartbeat heartbeat, Predicate<Member> isConnected) {
+        List<Member> all = members.members();
+        int first = firstWitness(heartbeat.hash());
+        return IntStream.range(0, Math.min(all.size(), WITNESSES))
+                        .mapToObj(i -> all.get((first + i) % all.size()))
+                        .takeWhile(member -> !member.publicKey().equals(own.publicKey()))
+                        .filter(member -> !member.publicKey().equals(heartbeat.publicKey()))
+                        .filter(isConnected)
+                        .count()
+                < SENDERS;
+    }
+
+    private int firstWitness(Hash heartbeat) {
+        return Math.floorMod(ByteBuffer.wrap(heartbeat.bytes().toArray()).getInt(), members.size());
     }
 
     /** min(3, q − 1): witnesses that verify a heartbeat. */

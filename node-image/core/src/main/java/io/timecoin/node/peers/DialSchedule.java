@@ -30,9 +30,29 @@ final class DialSchedule {
      * @param peer who is expected there; a node without known identity is dialled whatever the order
      */
     Duration delay(PeerAddress address, Optional<NodeId> peer, int failures) {
-        boolean localDials = peer.isEmpty() || local.compareTo(peer.get()) < 0;
+        boolean localDials = dialsFirst(peer);
         Duration backoff = failures == 0 ? Duration.ZERO : backoff(address, failures);
         return localDials ? backoff : backoff.plus(settings.directionGrace());
+    }
+
+    /** Whether it is this node's turn to dial the peer. */
+    boolean dialsFirst(Optional<NodeId> peer) {
+        return peer.isEmpty() || local.compareTo(peer.get()) < 0;
+    }
+
+    /** Orders addresses differently on each node, so that they do not all dial the same peer at once. */
+    long rank(PeerAddress address) {
+        return hash(address, 0);
+    }
+
+    private long hash(PeerAddress address, int failures) {
+        Bytes seed =
+                Sha256.hash(
+                                local.bytes(),
+                                Bytes.utf8(address.toString()),
+                                LittleEndian.u32(failures))
+                        .bytes();
+        return LittleEndian.readU64(seed, 0);
     }
 
     /**
@@ -48,13 +68,7 @@ final class DialSchedule {
                 doubled.compareTo(settings.backoff().max()) < 0
                         ? doubled
                         : settings.backoff().max();
-        Bytes seed =
-                Sha256.hash(
-                                local.bytes(),
-                                Bytes.utf8(address.toString()),
-                                LittleEndian.u32(failures))
-                        .bytes();
-        long step = Long.remainderUnsigned(LittleEndian.readU64(seed, 0), JITTER_STEPS);
+        long step = Long.remainderUnsigned(hash(address, failures), JITTER_STEPS);
         long weight = JITTER_STEPS * 3L / 4 + step / 2;
         return capped.multipliedBy(weight).dividedBy(JITTER_STEPS);
     }

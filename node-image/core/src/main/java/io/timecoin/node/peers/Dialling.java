@@ -2,12 +2,15 @@ package io.timecoin.node.peers;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.peers.DialTarget.State;
 import io.timecoin.node.peers.PeersSnapshot.MissingPeer;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,9 +21,17 @@ import java.util.stream.Stream;
 
 /**
  * When to dial which address. The lower id of a pair dials at once and again after each failure, for ever; the higher
- * one gives it a grace period first (protocol.md, Handshake).
+ * one gives it a grace period first (protocol.md, Connections). Configured addresses pass through a {@link DialWindow};
+ * learned ones are tried one at a time beside it.
  */
 final class Dialling {
+    /** Ten minutes of grace periods. A peer that cannot reach this node is dialled then, even if a faulty voter keeps its handshakes slow. */
+    private static final int MAX_POSTPONED = 120;
+
+    /** Among so few, a slow handshake means a cold JVM or a slow link, and waiting would only delay a restart. */
+    private static final int FEW_VOTERS = 10;
+
+    private final Duration grace;
     private final LocalNode local;
     private final DialSchedule schedule;
     private final Predicate<NodeId> connected;
@@ -28,7 +39,10 @@ final class Dialling {
     private final Step<PeerEffect> out;
     private final SortedMap<PeerAddress, DialTarget> targets = new TreeMap<>();
     private final Flaps flaps = new Flaps();
+    private final DialWindow window = new DialWindow();
     private Set<NodeId> members = Set.of();
+    private boolean hasQueue;
+    private boolean isWindowTimerArmed;
 
     /**
      * A plan without targets.
@@ -43,6 +57,7 @@ final class Dialling {
             PeerAddressBook book,
             Step<PeerEffect> out) {
         this.local = local;
+        this.grace = settings.directionGrace();
         this.schedule = new DialSchedule(local.id(), settings);
         this.connected = connected;
         this.book = book;
@@ -65,7 +80,7 @@ final class Dialling {
             if (known != null && known.configured && known.peer.equals(peer)) {
                 targets.put(peer.address(), known);
             } else {
-                DialTarget target = new DialTarget(peer, true);
+                DialTarget target = new DialTarget(peer, true, schedule.rank(peer.address()));
                 targets.put(peer.address(), target);
                 await(target);
             }
@@ -77,7 +92,81 @@ final class Dialling {
 
     /** The wait before a dial is over. */
     void onDue(PeerAddress address) {
-        target(address).filter(target -> target.state == State.WAITING).ifPresent(this::dial);
+        target(address).filter(target -> target.state == State.WAITING).ifPresent(this::enqueue);
+    }
+
+    /** Dials as many queued addresses as the window has room for; called at the end of each step. */
+    void dialQueued() {
+        if (hasQueue && window.hasRoom(out.now())) {
+            Iterator<DialTarget> queue =
+                    targets.values().stream()
+                            .filter(target -> target.state == State.QUEUED)
+                            .sorted(dialOrder())
+                            .iterator();
+            while (queue.hasNext() && window.hasRoom(out.now())) {
+                dialOrPostpone(queue.next());
+            }
+            hasQueue = queue.hasNext();
+        }
+        if (hasQueue && !isWindowTimerArmed) {
+            isWindowTimerArmed = true;
+            out.add(new PeerEffect.Arm(new PeerTimer.DialWindowDue(), DialWindow.CONNECTING));
+        }
+    }
+
+    /** While handshakes are slow, a peer whose turn it is has this node in its queue: dialling it too would double the work. */
+    private void dialOrPostpone(DialTarget target) {
+        if (!schedule.dialsFirst(target.id)
+                && isCongested(out.now())
+                && target.postponed++ < MAX_POSTPONED) {
+            waitFor(grace, target);
+        } else {
+            target.postponed = 0;
+            window.onDial(target.address(), out.now());
+            dial(target);
+        }
+    }
+
+    private void waitFor(Duration delay, DialTarget target) {
+        target.state = State.WAITING;
+        out.add(new PeerEffect.Arm(new PeerTimer.DialDue(target.address()), delay));
+    }
+
+    /** Voters first, then the addresses that have failed least, then those that will not dial this node themselves. */
+    private Comparator<DialTarget> dialOrder() {
+        return Comparator.comparing((DialTarget target) -> !isMember(target.id))
+                .thenComparingInt(target -> target.failures)
+                .thenComparing(target -> !schedule.dialsFirst(target.id))
+                .thenComparingLong(target -> target.rank);
+    }
+
+    void onWindowDue() {
+        isWindowTimerArmed = false;
+    }
+
+    /** Whether dials wait for room in the window, here or probably at peers. */
+    boolean isBusy(Instant now) {
+        return hasQueue || isCongested(now);
+    }
+
+    /** Whether a voter's handshake has been slow lately, in a network that is large enough for queues to form. */
+    boolean isCongested(Instant now) {
+        return members.size() > FEW_VOTERS && window.isCongested(now);
+    }
+
+    /** A dial has connected, and its handshake begins. */
+    void onConnected(PeerAddress address) {
+        window.onConnected(address, out.now());
+    }
+
+    /** A handshake is complete, whether or not its connection stays. */
+    void onHandshakeCompleted(Session session) {
+        if (session.isOutbound()) {
+            window.onCompleted(session.remote, out.now());
+        }
+        if (isMember(session.nodeId())) {
+            window.onVoterHandshake(session.age(out.now()), out.now());
+        }
     }
 
     /**
@@ -127,13 +216,14 @@ final class Dialling {
 
     private void tryOnce(PeerAddress address) {
         DialTarget target =
-                new DialTarget(new ConfiguredPeer(Optional.empty(), address, ""), false);
+                new DialTarget(new ConfiguredPeer(Optional.empty(), address, ""), false, 0);
         targets.put(address, target);
         dial(target);
     }
 
     /** A dial, or the handshake after it, came to nothing. */
     void onFailure(PeerAddress address, String reason) {
+        window.onFailed(address);
         target(address)
                 .filter(target -> target.state == State.DIALLING)
                 .ifPresent(target -> failed(target, reason));
@@ -141,6 +231,7 @@ final class Dialling {
 
     /** This node itself answered. */
     void onSelf(PeerAddress address) {
+        window.onFailed(address);
         target(address).ifPresent(target -> target.state = State.SELF);
     }
 
@@ -154,7 +245,7 @@ final class Dialling {
                     });
         }
         targetsOf(session)
-                .filter(target -> target.state == State.WAITING)
+                .filter(DialTarget::isPending)
                 .forEach(target -> target.state = State.CONNECTED);
     }
 
@@ -195,6 +286,10 @@ final class Dialling {
         return target(address).filter(target -> target.configured).isPresent();
     }
 
+    boolean hasConfigured() {
+        return targets.values().stream().anyMatch(target -> target.configured);
+    }
+
     /** The entry of the operator's list that a connection belongs to. */
     Optional<ConfiguredPeer> configured(Session session) {
         return targetsOf(session)
@@ -227,10 +322,15 @@ final class Dialling {
     List<MissingPeer> missing() {
         return targets.values().stream()
                 .filter(target -> target.configured)
-                .filter(target -> target.state == State.WAITING || target.state == State.DIALLING)
+                .filter(target -> target.isPending() || target.state == State.DIALLING)
                 .filter(target -> target.id.filter(connected).isEmpty())
                 .map(target -> new MissingPeer(target.peer, target.failures, target.lastFailure))
                 .toList();
+    }
+
+    private void enqueue(DialTarget target) {
+        target.state = State.QUEUED;
+        hasQueue = true;
     }
 
     private void dial(DialTarget target) {
@@ -259,10 +359,9 @@ final class Dialling {
                     schedule.delay(target.address(), target.id, target.failures)
                             .plus(penalty(target.address(), target.id));
             if (wait.isZero()) {
-                dial(target);
+                enqueue(target);
             } else {
-                target.state = State.WAITING;
-                out.add(new PeerEffect.Arm(new PeerTimer.DialDue(target.address()), wait));
+                waitFor(wait, target);
             }
         }
     }
@@ -292,47 +391,5 @@ final class Dialling {
 
     private Optional<DialTarget> target(PeerAddress address) {
         return Optional.ofNullable(targets.get(address));
-    }
-
-    /** What is being done about an address. */
-    private enum State {
-        /** A timer runs until the next dial. */
-        WAITING,
-        /** Dialled, up to the end of the handshake. */
-        DIALLING,
-        /** The peer has a ready connection, whoever dialled it. */
-        CONNECTED,
-        /** This node itself answers there. */
-        SELF
-    }
-
-    /** An address that this node wants a connection with. Mutable, owned by {@link Dialling}. */
-    private static final class DialTarget {
-        final ConfiguredPeer peer;
-
-        /** Whether it stands in the operator's list; other addresses are tried once only. */
-        final boolean configured;
-
-        State state = State.WAITING;
-
-        /** As configured, else who answered last. */
-        Optional<NodeId> id;
-
-        int failures;
-        String lastFailure = "";
-
-        DialTarget(ConfiguredPeer peer, boolean configured) {
-            this.peer = peer;
-            this.configured = configured;
-            this.id = peer.id();
-        }
-
-        PeerAddress address() {
-            return peer.address();
-        }
-
-        boolean belongsTo(NodeId node) {
-            return id.equals(Optional.of(node));
-        }
     }
 }

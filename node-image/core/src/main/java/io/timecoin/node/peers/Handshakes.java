@@ -17,6 +17,9 @@ import java.util.Optional;
 
 /** The first part of a connection's life: from the open socket to a peer that has proven who it is. */
 final class Handshakes {
+    /** While other handshakes are slow too, a timeout starts again so often: the answer is probably in a queue. */
+    private static final int MAX_EXTENSIONS = 3;
+
     private final PeerSettings settings;
     private final HandshakeRules rules;
     private final Sessions sessions;
@@ -61,10 +64,9 @@ final class Handshakes {
             inbound.toMakeRoom(sessions.all()).ifPresent(slowest -> fail(slowest, noRoom(), now));
         }
         sessions.add(session);
-        out.add(
-                new PeerEffect.Arm(
-                        new PeerTimer.HandshakeDeadline(session.id), settings.handshakeTimeout()));
+        armDeadline(session);
         if (session.isOutbound()) {
+            dialling.onConnected(session.remote);
             out.add(new PeerEffect.Send(session.id, rules.opening(session.nonce)));
         }
     }
@@ -92,6 +94,7 @@ final class Handshakes {
     void onEncrypted(Session session, Bytes binding) {
         if (session.link instanceof Link.Securing) {
             session.link = new Link.Encrypted(binding);
+            armDeadline(session);
             if (session.isOutbound()) {
                 out.add(new PeerEffect.Send(session.id, rules.opening(session.nonce)));
             }
@@ -102,6 +105,8 @@ final class Handshakes {
     void onDeadline(Session session, Instant now) {
         if (mayBeSilentReference(session)) {
             readyPeers.add(session, now);
+        } else if (dialling.isCongested(now) && session.extensions++ < MAX_EXTENSIONS) {
+            armDeadline(session);
         } else {
             fail(
                     session,
@@ -123,6 +128,13 @@ final class Handshakes {
     void onClosed(Session session, String detail, Instant now) {
         sessions.remove(session);
         settle(session, new Refused(CloseReason.CONNECTION_LOST, detail), now);
+    }
+
+    /** It starts again before and after the TLS handshake, so that a slow node does not lose the CPU that it has spent. */
+    private void armDeadline(Session session) {
+        out.add(
+                new PeerEffect.Arm(
+                        new PeerTimer.HandshakeDeadline(session.id), settings.handshakeTimeout()));
     }
 
     private void onHandshake(Session session, Handshake handshake, Instant now) {
@@ -186,6 +198,7 @@ final class Handshakes {
 
     private void encrypt(Session session, Optional<Message> lastInTheClear) {
         session.link = new Link.Securing();
+        armDeadline(session);
         out.add(new PeerEffect.Encrypt(session.id, lastInTheClear));
     }
 

@@ -92,7 +92,13 @@ public final class PeerTable {
                 context.search().membersChanged(changed.members());
             }
         }
+        context.dialling().dialQueued();
         return context.out().end();
+    }
+
+    /** Whether dials wait for their turn, here or probably at peers. A peer without a connection may then be reachable. */
+    public boolean isDialling(Instant now) {
+        return context.dialling().isBusy(now);
     }
 
     /** Who is at the other end of a ready connection. */
@@ -103,6 +109,11 @@ public final class PeerTable {
     /** Whether this node's owner has listed the peer. */
     public boolean isConfigured(ConnectionId connection) {
         return sessions.find(connection).flatMap(context.dialling()::configured).isPresent();
+    }
+
+    /** Whether this node's owner has listed any peer. */
+    public boolean hasConfiguredPeers() {
+        return context.dialling().hasConfigured();
     }
 
     /** How a ready connection fares. */
@@ -203,6 +214,7 @@ public final class PeerTable {
             case PeerTimer.RetirementDeadline(ConnectionId id) ->
                     sessions.find(id).ifPresent(readyPeers::onRetirementDeadline);
             case PeerTimer.DialDue(PeerAddress address) -> context.dialling().onDue(address);
+            case PeerTimer.DialWindowDue() -> context.dialling().onWindowDue();
             case PeerTimer.CandidatesDue() -> context.search().onDue();
         }
     }

@@ -37,6 +37,7 @@ final class ReadyPeers {
         names.dialAddress(session)
                 .ifPresent(address -> context.book().onContact(address, session.nodeId(), now));
         context.counts().completed();
+        context.dialling().onHandshakeCompleted(session);
         out.add(new PeerReport.HandshakeCompleted(session.id, peer, session.age(now)));
         session.nodeId()
                 .flatMap(sessions::current)

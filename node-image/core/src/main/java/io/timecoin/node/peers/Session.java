@@ -33,6 +33,10 @@ final class Session {
     final Keepalive liveness = new Keepalive();
 
     Phase phase;
+
+    /** How often the handshake timeout has started again under load. */
+    int extensions;
+
     Link link = new Link.Plain();
     Optional<NodeHello> hello = Optional.empty();
     Optional<PeerInfo> peer = Optional.empty();

@@ -127,6 +127,21 @@ class HeartbeatsTest {
     }
 
     @Test
+    void fiveConnectedWitnessesSendTheirAttestationWhoeverIsDown() {
+        int size = 16;
+        Heartbeat heartbeat = heartbeat(of(0, size)).heartbeat();
+        for (int up : List.of(size, 8)) {
+            List<PublicKey> connected = IntStream.range(1, up).mapToObj(i -> key(i)).toList();
+
+            assertThat(IntStream.range(1, up).mapToObj(i -> of(i, size)))
+                    .filteredOn(witness ->
+                            witness.isAttestationNeeded(
+                                    heartbeat, member -> connected.contains(member.publicKey())))
+                    .hasSize(5);
+        }
+    }
+
+    @Test
     void theSameWitnessCountsOnceAndTheAuthorNever() {
         Heartbeats author = of(0, 5);
         Heartbeat.Signed heartbeat = heartbeat(author);

@@ -52,7 +52,21 @@ class PeerMeshSimulationTest {
         assertIsOneSteadyMesh(simulation);
         assertThat(sum(simulation, PeerCounters::duplicates)).isPositive();
         assertThat(sum(simulation, PeerCounters::connectionsLost)).isZero();
-        assertThat(simulation.readyLinks()).allMatch(PeerMeshSimulationTest::lowerDialled);
+    }
+
+    /** With three nodes every dial fits the window, so each pair has two connections. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void ofTwoConnectionsTheOneThatTheLowerIdDialledStays(long seed) {
+        PeerSettings settings = PeerSettings.defaults().withDirectionGrace(Duration.ofNanos(1));
+        PeerSimulation simulation = new PeerSimulation(seed, 3, settings, LATENCY);
+
+        simulation.startAll(Duration.ofNanos(1));
+        simulation.run(TIME_TO_HEAL);
+
+        assertThat(simulation.readyLinks())
+                .hasSize(3)
+                .allMatch(PeerMeshSimulationTest::lowerDialled);
     }
 
     @ParameterizedTest

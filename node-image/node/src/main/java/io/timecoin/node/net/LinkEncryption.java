@@ -6,11 +6,13 @@ import io.timecoin.node.peers.Direction;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -20,6 +22,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 final class LinkEncryption {
     private static final String PROTOCOL = "TLSv1.3";
+
+    // Every release has these. Each further one costs a check against the security policy, and a
+    // group also a key pair.
+    private static final String CIPHER = "TLS_AES_128_GCM_SHA256";
+    private static final String KEY_EXCHANGE = "x25519";
+    private static final String SIGNATURE = "ed25519";
+
+    /** Above the seven days of RFC 8446, so that the server makes no session ticket. */
+    private static final Duration SESSION_LIFETIME = Duration.ofDays(8);
 
     /** Channel binding of TLS 1.3 (RFC 9266). */
     private static final String BINDING_LABEL = "EXPORTER-Channel-Binding";
@@ -45,6 +56,7 @@ final class LinkEncryption {
                     null);
             context.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
             context.getClientSessionContext().setSessionCacheSize(CACHED_SESSIONS);
+            context.getServerSessionContext().setSessionTimeout((int) SESSION_LIFETIME.toSeconds());
             return new LinkEncryption(context);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java platform lacks " + PROTOCOL, e);
@@ -55,7 +67,10 @@ final class LinkEncryption {
     SslHandler newHandler(Direction direction) {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(direction == Direction.OUTBOUND);
-        engine.setEnabledProtocols(new String[] {PROTOCOL});
+        SSLParameters only = new SSLParameters(new String[] {CIPHER}, new String[] {PROTOCOL});
+        only.setNamedGroups(new String[] {KEY_EXCHANGE});
+        only.setSignatureSchemes(new String[] {SIGNATURE});
+        engine.setSSLParameters(only);
         SslHandler handler = new SslHandler(engine);
         handler.setHandshakeTimeoutMillis(0);
         return handler;

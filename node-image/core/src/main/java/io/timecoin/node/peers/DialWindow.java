@@ -1,0 +1,73 @@
+package io.timecoin.node.peers;
+
+import io.timecoin.node.address.PeerAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Limits the outbound handshakes that run at once, as TCP's congestion window does: it grows by one with each quick handshake
+ * and halves with each slow one. Without it, nodes that start together time out after spending the CPU, and dial again.
+ */
+final class DialWindow {
+    private static final int INITIAL = 2;
+    private static final int MAX = 16;
+
+    /** Four round trips around the world fit in. */
+    private static final Duration QUICK = Duration.ofSeconds(1);
+
+    /** A dial that has not connected by then leaves the window: an unreachable host costs no CPU. */
+    static final Duration CONNECTING = Duration.ofMillis(500);
+
+    /** After a slow handshake, the node or its peers count as overloaded for this long. */
+    private static final Duration CONGESTED_FOR = Duration.ofMinutes(1);
+
+    private record Dial(Instant since, boolean connected) {
+        boolean isYoungerThan(Duration age, Instant now) {
+            return !now.isBefore(since) && now.isBefore(since.plus(age));
+        }
+    }
+
+    private final Map<PeerAddress, Dial> running = new TreeMap<>();
+    private int size = INITIAL;
+    private Instant lastSlow = Instant.MIN;
+
+    boolean hasRoom(Instant now) {
+        return running.values().stream()
+                        .filter(dial -> dial.connected() || dial.isYoungerThan(CONNECTING, now))
+                        .count()
+                < size;
+    }
+
+    void onDial(PeerAddress address, Instant now) {
+        running.put(address, new Dial(now, false));
+    }
+
+    void onConnected(PeerAddress address, Instant now) {
+        running.replace(address, new Dial(now, true));
+    }
+
+    void onCompleted(PeerAddress address, Instant now) {
+        Dial dial = running.remove(address);
+        if (dial != null) {
+            size = Math.clamp(dial.isYoungerThan(QUICK, now) ? size + 1 : size / 2, 1, MAX);
+        }
+    }
+
+    /** A voter's handshake, in either direction, took so long. */
+    void onVoterHandshake(Duration took, Instant now) {
+        if (took.compareTo(QUICK) >= 0) {
+            lastSlow = now;
+        }
+    }
+
+    boolean isCongested(Instant now) {
+        return !now.isBefore(lastSlow) && now.isBefore(lastSlow.plus(CONGESTED_FOR));
+    }
+
+    /** A failure says nothing about the load: the peer may be down or frozen. */
+    void onFailed(PeerAddress address) {
+        running.remove(address);
+    }
+}
