@@ -130,6 +130,10 @@ final class VirtualDisk {
                     payments.keepLocks(transaction, lockedAt);
             case Write.Contest(OutPoint outpoint, long lockedAt) ->
                     payments.contest(outpoint, lockedAt);
+            case Write.KeepReported(var payment) -> payments.keepReported(payment);
+            case Write.DeleteReported(Hash txid, Hash awaited) ->
+                    payments.deleteReported(txid, awaited);
+            case Write.ClearReported() -> payments.clearReported();
             case Write.Abstain(long through) -> payments.abstain(through);
             case Write.Adopted(long set) -> payments.adopt(set);
             case Write.KeepCertificate(FinalityCertificate certificate) ->

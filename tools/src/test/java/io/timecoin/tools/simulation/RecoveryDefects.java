@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Each recovery scenario finds the defect that it is about. */
 final class RecoveryDefects {
-    private static final String HANDOVER = "node.finality.handover.LockHandover";
+    private static final String HANDOVER = "node.finality.handover.";
     private static final String TRACKER = "node.recovery.RecoveryTracker";
 
     static final List<Defect> ALL =
@@ -26,11 +26,11 @@ final class RecoveryDefects {
                             "loses blocks"),
                     new Defect(
                             "tie broken without certificate",
-                            HANDOVER,
-                            "isProven",
+                            HANDOVER + "LockedTransactions",
+                            "isFinal",
                             new Defect.Returns(true),
                             Scenario.RECOVERY_OF_SPLIT_COIN,
-                            "a tie is broken"),
+                            "final payments are in blocks"),
                     new Defect(
                             "only one record is ever signed",
                             TRACKER,
@@ -40,7 +40,7 @@ final class RecoveryDefects {
                             "signed another record"),
                     new Defect(
                             "later certificates ignored",
-                            HANDOVER,
+                            HANDOVER + "LockConflicts",
                             "isFree",
                             new Defect.Returns(false),
                             Scenario.CERTIFICATE_OF_ONE_SURVIVOR,

@@ -56,10 +56,12 @@ final class FinalityDriver implements FinalityChain {
     private final BooleanSupplier mayApprove;
     private final Step<NodeEffect> step;
     private final EarlyFinality early = new EarlyFinality();
+    private final ReportRequests reportRequests = new ReportRequests();
     private final Finality finality;
     private final ProofRequests requests;
     private final Genesis genesis;
     private final LongChains longChains;
+    private boolean owesProbe;
     private List<Hash> lackedByBlocks = List.of();
     private List<Hash> lackedByProposals = List.of();
 
@@ -147,7 +149,8 @@ final class FinalityDriver implements FinalityChain {
     void peerReady(ConnectionId connection, PeerInfo peer) {
         longChains.peerReady(peer);
         if (peers.isMember(connection) && peers.speaksFinality(connection)) {
-            probe();
+            owesProbe = true;
+            probeUnlessDialling();
             finality.newestApprovals()
                     .forEach(batch ->
                             step.add(new Act.Send(connection, FinalityWire.toWire(batch))));
@@ -164,7 +167,16 @@ final class FinalityDriver implements FinalityChain {
     }
 
     void timedOut(FinalityTimer timer) {
+        probeUnlessDialling();
         feed(new FinalityEvent.TimerFired(timer));
+    }
+
+    /** A probe goes to all peers, so one serves all the connections that a start makes. */
+    private void probeUnlessDialling() {
+        if (owesProbe && !peers.isDialling()) {
+            owesProbe = false;
+            probe();
+        }
     }
 
     /** What came for the next set too early can be checked now. */
@@ -186,10 +198,7 @@ final class FinalityDriver implements FinalityChain {
         switch (message) {
             case TransactionApprovals approvals -> receivedApprovals(from, approvals);
             case LockReports report -> receivedReport(from, report);
-            case GetLockReports(long wanted) ->
-                    finality.reportOf(wanted)
-                            .forEach(part ->
-                                    step.add(new Act.Send(from, FinalityWire.toWire(part))));
+            case GetLockReports(long wanted) -> answerReportRequest(from, wanted);
             case GetFinality(List<Hash> txids) -> answer(from, txids);
             case FinalityProofs(List<FinalityProof> proofs) -> receivedProofs(from, proofs);
         }
@@ -233,6 +242,7 @@ final class FinalityDriver implements FinalityChain {
             finality.askForUnknown().ifPresent(this::perform);
         }
         peers.key(from).ifPresent(requests::answered);
+        peers.key(from).ifPresent(key -> finality.askForReported(key).forEach(this::perform));
         askOn();
     }
 
@@ -295,6 +305,16 @@ final class FinalityDriver implements FinalityChain {
                         .orElseGet(() -> new FinalityEvent.Gossiped(transaction, false)));
     }
 
+    private void answerReportRequest(ConnectionId from, long wanted) {
+        if (peers.key(from)
+                .filter(key -> finality.mayRequestReport(wanted, key))
+                .filter(key -> reportRequests.admit(key, step.now()))
+                .isPresent()) {
+            finality.reportOf(wanted)
+                    .forEach(part -> step.add(new Act.Send(from, FinalityWire.toWire(part))));
+        }
+    }
+
     private void answer(ConnectionId from, List<Hash> txids) {
         List<FinalityProof> proofs = FinalityWire.answer(txids, finality.contents());
         if (!proofs.isEmpty()) {
@@ -338,6 +358,11 @@ final class FinalityDriver implements FinalityChain {
             case FinalityEffect.Contest(OutPoint outpoint, long lockedAt) ->
                     step.add(new Write.Contest(outpoint, lockedAt));
             case FinalityEffect.Adopted(long adopted) -> step.add(new Write.Adopted(adopted));
+            case FinalityEffect.KeepReported(var payment) ->
+                    step.add(new Write.KeepReported(payment));
+            case FinalityEffect.DeleteReported(Hash txid, Hash awaited) ->
+                    step.add(new Write.DeleteReported(txid, awaited));
+            case FinalityEffect.ClearReported() -> step.add(new Write.ClearReported());
             case FinalityEffect.Report(LockReport report) ->
                     peers.broadcastToMembers(FinalityWire.toWire(report));
             case FinalityEffect.AskReports(long wanted) ->

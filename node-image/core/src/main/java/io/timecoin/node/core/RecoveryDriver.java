@@ -126,7 +126,7 @@ final class RecoveryDriver {
         }
         Finality payments = finality.state();
         List<Statement.Locked> locks =
-                payments.lockedTransactions().stream()
+                payments.lockedTransactions()
                         .map(payment ->
                                 new Statement.Locked(
                                         payment,

@@ -8,8 +8,10 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.RecoveryState;
 import java.time.Duration;
@@ -61,6 +63,15 @@ public sealed interface Write extends NodeEffect {
 
     /** That the locks of all sets of masternodes before this one are taken over. */
     record Adopted(long set) implements Write {}
+
+    /** A payment that a lock report names. */
+    record KeepReported(ReportedPayment payment) implements Write {}
+
+    /** Deletes the reported payment, which awaits this parent. */
+    record DeleteReported(Hash txid, Hash awaited) implements Write {}
+
+    /** Deletes all reported payments. */
+    record ClearReported() implements Write {}
 
     /** That the key approves no payments up to this height, because its earlier locks are lost; 0 ends that. */
     record Abstain(long through) implements Write {}

@@ -9,6 +9,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
@@ -42,6 +43,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Makes transactions final before any block (consensus.md, Finality): each masternode approves at most one transaction
@@ -106,6 +108,7 @@ public final class Finality {
                         chain,
                         rules,
                         own,
+                        stored,
                         new LockedTransactions(stored, pool, confirmed, certificates),
                         locks,
                         step,
@@ -141,6 +144,7 @@ public final class Finality {
             case FinalityEvent.ProbeRequested() -> probe.request();
             case FinalityEvent.TimerFired(FinalityTimer timer) -> timerFired(timer);
         }
+        handover.arm();
         approvals.arm();
         backPressure.observe(time);
         return step.end();
@@ -166,6 +170,16 @@ public final class Finality {
         return handover.reportOf(wanted);
     }
 
+    /** Whether the key may ask for the report about a set: it has voted in that one or a later one. */
+    public boolean mayRequestReport(long wanted, PublicKey key) {
+        return handover.mayRequest(wanted, key);
+    }
+
+    /** Asks a voter whose answer has brought payments of its report for the next ones. */
+    public List<FinalityEffect> askForReported(PublicKey voter) {
+        return handover.nextRequests(voter);
+    }
+
     /** Whether this node has completed the lock handover for the current set. */
     public boolean hasTakenOver() {
         return handover.isComplete();
@@ -176,8 +190,8 @@ public final class Finality {
         return handover.adopted();
     }
 
-    /** The transactions for which this node holds locks and that no block has decided, sorted by txid. */
-    public List<Transaction> lockedTransactions() {
+    /** The transactions for which this node holds locks and that no block has decided, sorted by txid and read on demand. */
+    public Stream<Transaction> lockedTransactions() {
         return handover.lockedTransactions();
     }
 
@@ -212,7 +226,7 @@ public final class Finality {
     }
 
     private void start() {
-        for (Transaction transaction : ParentsFirst.sort(stored.pending(Pool.MAX_TRANSACTIONS))) {
+        for (Transaction transaction : ParentsFirst.sort(Pool.asManyAsFit(stored.pending()))) {
             admit(transaction, PaymentSource.STORE, false);
             pool.find(transaction.txid()).ifPresent(PendingTransaction::restoreLock);
         }
@@ -259,6 +273,9 @@ public final class Finality {
         if (refusal.isPresent()) {
             return refusal.get();
         }
+        for (PendingTransaction orphan : pool.rivals(txid, transaction.spends())) {
+            certifier.drop(orphan, "an input is unknown, and " + txid + " spends another");
+        }
         pool.add(pending);
         if (pending.state() instanceof Waiting && !outputs.arePromised(transaction.spends())) {
             orphans.add(pending);
@@ -298,11 +315,11 @@ public final class Finality {
         switch (timer) {
             case APPROVE -> approvals.due();
             case RESEND -> resend();
+            case TAKEOVER -> handover.onTimer();
         }
     }
 
     private void approved(ApprovalBatch batch) {
-
         List<Hash> lacking = new ArrayList<>();
         for (int i = 0; i < batch.txids().size(); i++) {
             Hash txid = batch.txids().get(i);
@@ -351,7 +368,6 @@ public final class Finality {
             Hash txid = transaction.txid();
             confirmed.add(txid);
             early.take(txid);
-            handover.forget(transaction);
             pool.find(txid).ifPresent(certifier::forget);
             for (PendingTransaction rival : pool.rivals(txid, transaction.spends())) {
                 certifier.drop(rival, "an input was spent by " + txid);
@@ -361,6 +377,7 @@ public final class Finality {
             }
             announcements.confirmed(transaction, block);
         }
+        handover.committed(block);
         // First of all: no approval of the set before may be counted in the next one.
         if (chain.set() != set) {
             beginSet();
@@ -376,7 +393,6 @@ public final class Finality {
     private void beginSet() {
         set = chain.set();
         early.clear();
-
         probe.request();
         doubles.beginSet();
         pool.beginSet();

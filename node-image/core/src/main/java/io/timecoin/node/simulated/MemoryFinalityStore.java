@@ -7,12 +7,14 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
-import java.util.List;
+import io.timecoin.node.finality.api.ReportedPayment;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What a node keeps of payments, as its store would. It begins empty. */
 public final class MemoryFinalityStore implements FinalityStore {
@@ -21,6 +23,8 @@ public final class MemoryFinalityStore implements FinalityStore {
     private final Map<Hash, FinalityCertificate> certificates = new TreeMap<>();
     private final Set<Hash> inBlocks = new TreeSet<>();
     private final Set<OutPoint> spent = new TreeSet<>();
+    private final Map<Hash, ReportedPayment> reported = new TreeMap<>();
+    private final Map<Hash, NavigableSet<Hash>> reportedByParent = new TreeMap<>();
     private long adopted;
     private long abstainsThrough;
 
@@ -32,6 +36,23 @@ public final class MemoryFinalityStore implements FinalityStore {
 
     public void contest(OutPoint outpoint, long lockedAt) {
         locks.put(outpoint, OutputLock.contested(outpoint, lockedAt));
+    }
+
+    public void keepReported(ReportedPayment payment) {
+        reported.put(payment.txid(), payment);
+        reportedByParent
+                .computeIfAbsent(payment.awaited(), _ -> new TreeSet<>())
+                .add(payment.txid());
+    }
+
+    public void deleteReported(Hash txid, Hash awaited) {
+        reported.remove(txid);
+        reportedByParent.getOrDefault(awaited, new TreeSet<>()).remove(txid);
+    }
+
+    public void clearReported() {
+        reported.clear();
+        reportedByParent.clear();
     }
 
     public void adopt(long set) {
@@ -85,8 +106,23 @@ public final class MemoryFinalityStore implements FinalityStore {
     }
 
     @Override
-    public List<Transaction> pending(int limit) {
-        return pending.values().stream().limit(limit).toList();
+    public Stream<Transaction> pending() {
+        return pending.values().stream();
+    }
+
+    @Override
+    public Optional<ReportedPayment> reportedPayment(Hash txid) {
+        return Optional.ofNullable(reported.get(txid));
+    }
+
+    @Override
+    public Stream<ReportedPayment> reportedPayments() {
+        return reported.values().stream();
+    }
+
+    @Override
+    public Optional<Hash> nextReported(Hash awaited, Hash after) {
+        return Optional.ofNullable(reportedByParent.get(awaited)).map(txids -> txids.higher(after));
     }
 
     @Override

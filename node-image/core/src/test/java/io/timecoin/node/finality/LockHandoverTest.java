@@ -2,10 +2,7 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
@@ -38,7 +35,7 @@ class LockHandoverTest {
             int informed, int uninformed, int left, boolean approves) {
         world.beginSet(5);
         world.beginSet(4);
-        step(new FinalityEvent.Committed(emptyBlock()));
+        step(world.commit(NOW));
 
         List<FinalityEffect> effects =
                 IntStream.rangeClosed(1, informed + uninformed)
@@ -140,21 +137,14 @@ class LockHandoverTest {
 
     private void begin(List<Integer> voters) {
         world.beginSet(voters);
-        take(new FinalityEvent.Committed(emptyBlock()));
+        take(world.commit(NOW));
     }
 
     private void take(FinalityEvent event) {
-        world.store(world.finality.step(event, NOW));
+        world.settle(world.finality, event, NOW);
     }
 
     private Stream<FinalityEffect> step(FinalityEvent event) {
-        return world.finality.step(event, NOW).stream();
-    }
-
-    private static Block emptyBlock() {
-        return new Block(
-                new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0),
-                List.of(new Transaction(1, List.of(), List.of(), 0, 0)),
-                List.of());
+        return world.settle(world.finality, event, NOW).stream();
     }
 }

@@ -1,9 +1,10 @@
 package io.timecoin.node.finality;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
-import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.NetworkType;
@@ -23,12 +24,16 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.simulated.StubSignatures;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +42,7 @@ import java.util.stream.IntStream;
 
 /** One masternode of at first four, a coin and its owner; what the others do a test says. */
 final class OneApprover {
-    private static final long COIN = 100_000_000_000_000L;
+    static final long COIN = 100_000_000_000_000L;
 
     private final StubSignatures keys = new StubSignatures();
     private final Signer owner = keys.signer("owner");
@@ -63,16 +68,39 @@ final class OneApprover {
         return new Finality(new Chain(), rules, Optional.of(signers.getFirst()), disk);
     }
 
-    /** Writes the locks and certificates among these effects, and returns all of them. */
+    /** Writes these effects, and returns them. */
     List<FinalityEffect> store(List<FinalityEffect> effects) {
-        for (FinalityEffect effect : effects) {
-            if (effect instanceof FinalityEffect.Lock(Transaction transaction, long lockedAt)) {
-                disk.keepLocks(transaction, lockedAt);
-            } else if (effect instanceof FinalityEffect.Keep(FinalityCertificate certificate)) {
-                disk.certificates().put(certificate.txid(), certificate);
-            }
-        }
+        effects.forEach(effect -> Disks.write(disk, effect));
         return effects;
+    }
+
+    /** Feeds an event and then the slices of a takeover, and returns all effects, which are written. */
+    List<FinalityEffect> settle(Finality process, FinalityEvent event, Instant now) {
+        FinalityEffect slice = new FinalityEffect.Arm(FinalityTimer.TAKEOVER, Duration.ZERO);
+        List<FinalityEffect> last = store(process.step(event, now));
+        List<FinalityEffect> all = new ArrayList<>(last);
+        while (last.contains(slice)) {
+            last = store(process.step(new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER), now));
+            all.addAll(last);
+        }
+        return all;
+    }
+
+    /** A block with these payments changes the outputs and the store. */
+    FinalityEvent commit(Instant slot, Transaction... payments) {
+        List<Transaction> all = new ArrayList<>(List.of(payments));
+        all.addFirst(new Transaction(1, List.of(), List.of(), 0, slot.getEpochSecond()));
+        Block block =
+                new Block(
+                        new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, slot.getEpochSecond(), 0),
+                        all,
+                        List.of());
+        for (Transaction payment : payments) {
+            payment.spends().forEach(unspent::remove);
+            create(payment);
+        }
+        disk.commit(block);
+        return new FinalityEvent.Committed(block);
     }
 
     void activate(RuleSet next) {
@@ -113,12 +141,13 @@ final class OneApprover {
 
     /** Approvals of other masternodes, from the second on. */
     List<ApprovalBatch> approvals(Transaction transaction, int others) {
+        long set = sets.size() - 1L;
         return signers.stream()
                 .skip(1)
                 .limit(others)
                 .map(signer ->
                         ApprovalBatch.sign(
-                                FinalityWorld.CHAIN, 0, List.of(transaction.txid()), signer))
+                                FinalityWorld.CHAIN, set, List.of(transaction.txid()), signer))
                 .toList();
     }
 
@@ -139,6 +168,31 @@ final class OneApprover {
                         .getFirst());
     }
 
+    /** The parts of a masternode's report about set 0. */
+    List<FinalityEvent> report(int number, List<Transaction> payments) {
+        List<Hash> txids = payments.stream().map(Transaction::txid).toList();
+        return LockReport.sign(FinalityWorld.CHAIN, 0, txids, false, signers.get(number)).stream()
+                .<FinalityEvent>map(FinalityEvent.Reported::new)
+                .toList();
+    }
+
+    /** Spends any outputs with the owner's signature, into so many outputs of this value. */
+    Transaction signed(List<OutPoint> spends, int outputs, long value) {
+        Transaction bare =
+                new Transaction(
+                        1,
+                        spends.stream().map(spend -> new TxInput(spend, Bytes.EMPTY, 0)).toList(),
+                        Collections.nCopies(outputs, new TxOutput(value, script())),
+                        0,
+                        0);
+        return SpendProof.sign(FinalityWorld.CHAIN, bare, owner);
+    }
+
+    /** The same payment, validly signed by a key that owns nothing. */
+    Transaction forged(Transaction payment) {
+        return SpendProof.sign(FinalityWorld.CHAIN, payment, keys.signer("thief"));
+    }
+
     /** Spends the coin, and pays what it must. */
     Transaction payment() {
         return spend(coin, 0);
@@ -146,7 +200,7 @@ final class OneApprover {
 
     /** A spend of that coin, validly signed by a key that does not own it. */
     Transaction theft() {
-        return SpendProof.sign(FinalityWorld.CHAIN, secondPayment(), keys.signer("thief"));
+        return forged(secondPayment());
     }
 
     /** Spends the same coin once more. */

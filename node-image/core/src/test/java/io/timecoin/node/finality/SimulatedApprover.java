@@ -85,6 +85,7 @@ final class SimulatedApprover implements FinalityChain {
             disk.forgetLocks();
         }
         disk.certificates().clear();
+        disk.clearReported();
         disk.forgetBlocks();
         unspent.clear();
         unspent.putAll(world.genesis());
@@ -248,15 +249,9 @@ final class SimulatedApprover implements FinalityChain {
     }
 
     private void store(FinalityEffect effect) {
-        if (effect instanceof FinalityEffect.Lock(Transaction transaction, long lockedAt)
-                && defect != FinalityDefect.LOCKS_NOT_PERSISTED) {
-            disk.keepLocks(transaction, lockedAt);
-        } else if (effect instanceof FinalityEffect.Contest(OutPoint outpoint, long lockedAt)) {
-            disk.contest(outpoint, lockedAt);
-        } else if (effect instanceof FinalityEffect.Adopted(long set)) {
-            disk.adopt(set);
-        } else if (effect instanceof FinalityEffect.Keep(FinalityCertificate certificate)) {
-            disk.certificates().put(certificate.txid(), certificate);
+        if (!(effect instanceof FinalityEffect.Lock)
+                || defect != FinalityDefect.LOCKS_NOT_PERSISTED) {
+            Disks.write(disk, effect);
         }
     }
 
@@ -265,6 +260,9 @@ final class SimulatedApprover implements FinalityChain {
             case FinalityEffect.Lock _,
                     FinalityEffect.Contest _,
                     FinalityEffect.Adopted _,
+                    FinalityEffect.KeepReported _,
+                    FinalityEffect.DeleteReported _,
+                    FinalityEffect.ClearReported _,
                     FinalityEffect.Answer _,
                     FinalityEffect.Notify _ -> {}
             case FinalityEffect.FoundEvidence(var evidence) -> world.convicted(evidence.signer());

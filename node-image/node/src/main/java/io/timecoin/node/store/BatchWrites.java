@@ -100,6 +100,10 @@ final class BatchWrites {
                     journal.add(new JournalEntry.Locked(transaction, lockedAt));
             case Write.Contest(OutPoint outpoint, long lockedAt) ->
                     journal.add(new JournalEntry.Contested(outpoint, lockedAt));
+            case Write.KeepReported(var payment) -> ReportedRows.put(writes, payment);
+            case Write.DeleteReported(var txid, var awaited) ->
+                    ReportedRows.delete(writes, txid, awaited);
+            case Write.ClearReported() -> ReportedRows.clear(writes);
             case Write.Abstain(long through) ->
                     writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, StoreCodec.key(through));
             case Write.Adopted(long set) ->

@@ -28,6 +28,8 @@ enum Column {
     LOCKS("locks"),
     /** Txid to a transaction that this node has approved, and that is neither in a block nor in the journal. */
     PENDING("pending"),
+    /** {@link ReportedRows Payments} that lock reports name and that are not locked. Older versions ignore them. */
+    REPORTED("reported"),
     /** Txid to a certificate of finality that is neither in the journal nor found through {@link #PLACES}. */
     FINALITY("finality"),
     /** Heights, big-endian, of the blocks that changed anything about the masternodes, to nothing. */

@@ -15,6 +15,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.recovery.RecoveryState;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     private static final int OUTPUTS_AT_ONCE = 4_000;
 
     /** Transactions read at once, up to a megabyte each. */
-    private static final int PENDING_AT_ONCE = 32;
+    private static final int PENDING_AT_ONCE = 8;
 
     private final Path directory;
     private final RowReads rows;
@@ -54,6 +55,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     private final IndexBacklog backlog;
     private final Format1Index oldIndex;
     private final CompactIndex index;
+    private final ReportedRows reported;
 
     LedgerStore(
             Path directory,
@@ -68,6 +70,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         this.certificatePages = certificatePages;
         this.oldIndex = new Format1Index(directory, rows);
         this.index = new CompactIndex(directory, rows);
+        this.reported = new ReportedRows(directory, rows);
     }
 
     @Override
@@ -279,11 +282,25 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     @Override
-    public List<Transaction> pending(int limit) {
-        return Stream.concat(journal.transactions().stream(), evicted())
-                .distinct()
-                .limit(limit)
-                .toList();
+    public Stream<Transaction> pending() {
+        return Stream.concat(
+                journal.transactions().stream(),
+                evicted().filter(transaction -> journal.transaction(transaction.txid()).isEmpty()));
+    }
+
+    @Override
+    public Optional<ReportedPayment> reportedPayment(Hash txid) {
+        return reported.find(txid);
+    }
+
+    @Override
+    public Stream<ReportedPayment> reportedPayments() {
+        return reported.all();
+    }
+
+    @Override
+    public Optional<Hash> nextReported(Hash awaited, Hash after) {
+        return reported.next(awaited, after);
     }
 
     /** The pending transactions that have rows of their own. */

@@ -114,11 +114,11 @@ class IndexMigrationTest {
             store.write(List.of(new Write.Lock(loser, 1), new Write.Contest(coin.outpoint(), 2)));
             store.write(List.of(payments.commit(List.of(payments.spend(List.of(coin), 1)))));
             IntStream.rangeClosed(0, JournalWrites.MAX_AGE).forEach(_ -> pay(store, 0));
-            assertThat(store.money().pending(9)).containsExactly(loser);
+            assertThat(store.money().pending()).containsExactly(loser);
 
             Housework.prune(store, store.height());
 
-            assertThat(store.money().pending(9)).isEmpty();
+            assertThat(store.money().pending()).isEmpty();
         }
     }
 

@@ -179,8 +179,8 @@ class JournalTest {
     }
 
     private void assertLocksAsModel(LedgerStore money) {
-        assertThat(Set.copyOf(money.pending(Integer.MAX_VALUE)))
-                .isEqualTo(Set.copyOf(model.pending(Integer.MAX_VALUE)));
+        assertThat(Set.copyOf(money.pending().toList()))
+                .isEqualTo(Set.copyOf(model.pending().toList()));
         for (Transaction transaction : seen) {
             assertThat(money.transaction(transaction.txid()))
                     .isEqualTo(model.transaction(transaction.txid()));

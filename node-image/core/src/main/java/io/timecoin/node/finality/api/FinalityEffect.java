@@ -30,6 +30,15 @@ public sealed interface FinalityEffect {
     /** Keep on disk, with the locks before it, that those of the sets before this one are taken over. */
     record Adopted(long set) implements FinalityEffect {}
 
+    /** Keep a reported payment on disk. */
+    record KeepReported(ReportedPayment payment) implements FinalityEffect {}
+
+    /** Delete the reported payment, which awaits this parent. */
+    record DeleteReported(Hash txid, Hash awaited) implements FinalityEffect {}
+
+    /** Delete all reported payments. */
+    record ClearReported() implements FinalityEffect {}
+
     /** Send own locks in a set that is over to all peers. */
     record Report(LockReport report) implements FinalityEffect {}
 

@@ -4,8 +4,8 @@ import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a node has stored of transactions that are in no block yet. What was stored last may be missing still. */
 public interface FinalityStore {
@@ -20,15 +20,20 @@ public interface FinalityStore {
         return certificate(txid);
     }
 
-    /**
-     * Transactions for which this node holds locks and that are in no block.
-     *
-     * @param limit how many at most
-     */
-    List<Transaction> pending(int limit);
+    /** Transactions for which this node holds locks and that are in no block, read as the stream is consumed. */
+    Stream<Transaction> pending();
 
     /** A transaction for which this node holds locks and that is in no block. */
     Optional<Transaction> transaction(Hash txid);
+
+    /** A payment that a lock report names and that is not locked. */
+    Optional<ReportedPayment> reportedPayment(Hash txid);
+
+    /** All of those, read as the stream is consumed. */
+    Stream<ReportedPayment> reportedPayments();
+
+    /** The lowest txid above {@code after} of a reported payment that awaits this parent. */
+    Optional<Hash> nextReported(Hash awaited, Hash after);
 
     /** Whether the transaction is in a block. */
     boolean isInBlock(Hash txid);

@@ -5,5 +5,7 @@ public enum FinalityTimer {
     /** Approvals that have gathered are signed together. */
     APPROVE,
     /** Approvals of what is in no block are sent again, and what waited too long is dropped. */
-    RESEND
+    RESEND,
+    /** The next slice of reported payments is checked and locked. */
+    TAKEOVER
 }

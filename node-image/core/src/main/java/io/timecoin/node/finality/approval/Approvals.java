@@ -88,6 +88,7 @@ public final class Approvals {
      */
     public void certified(PendingTransaction pending) {
         forget(pending.txid());
+        handover.certified(pending.txid());
         if (mayLock(pending)) {
             lock(pending);
         }
@@ -151,7 +152,7 @@ public final class Approvals {
 
     private boolean mayApprove() {
         return chain.mayApprove()
-                && handover.isComplete()
+                && handover.allowsApprovals()
                 && own.filter(signer -> chain.members().contains(signer.publicKey())).isPresent();
     }
 

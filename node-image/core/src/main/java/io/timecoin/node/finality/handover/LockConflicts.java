@@ -3,82 +3,155 @@ package io.timecoin.node.finality.handover;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.pool.Locks;
+import io.timecoin.node.step.Step;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Decides what to do with transactions that masternodes of the set before have locked, some of which spend the same
- * output: the one of which there is a certificate is chosen; where there is none, none is (consensus.md, Finality).
+ * Locks the valid payments of earlier sets. Of two that spend one output, the one with a certificate wins. Without a
+ * certificate the output is contested: neither is approved until one is shown (consensus.md, When the set changes).
  */
 final class LockConflicts {
-    private final SortedMap<Hash, Transaction> transactions;
-    private final Predicate<Hash> isProven;
-    private final SortedMap<OutPoint, NavigableSet<Hash>> claimants = new TreeMap<>();
-    private final NavigableSet<OutPoint> contested = new TreeSet<>();
+    /** Transactions in one request for certificates: an answer has room for so many. */
+    private static final int REQUESTED_AT_ONCE = 64;
+
+    private final LockedTransactions locked;
+    private final Locks locks;
+    private final Step<FinalityEffect> step;
+    private final Consumer<Transaction> readmit;
+
+    /** The transactions that spend a contested output. */
+    private final Set<Hash> undecided = new LinkedHashSet<>();
 
     LockConflicts(
-            SortedMap<Hash, Transaction> transactions, Predicate<Hash> isProven, Locks locks) {
-        this.transactions = transactions;
-        this.isProven = isProven;
-        transactions.forEach((txid, transaction) ->
-                transaction
-                        .spends()
-                        .forEach(spend ->
-                                claimants.computeIfAbsent(spend, _ -> new TreeSet<>()).add(txid)));
-        claimants.forEach((outpoint, txids) -> {
-            boolean unclear =
-                    txids.size() > 1
-                            || locks.find(outpoint)
-                                    .filter(lock -> lock.isContested(outpoint))
-                                    .isPresent();
-            if (unclear && txids.stream().noneMatch(isProven)) {
-                contested.add(outpoint);
-            }
-        });
+            LockedTransactions locked,
+            Locks locks,
+            Step<FinalityEffect> step,
+            Consumer<Transaction> readmit) {
+        this.locked = locked;
+        this.locks = locks;
+        this.step = step;
+        this.readmit = readmit;
     }
 
-    /** Outputs that may be approved for no transaction. */
-    NavigableSet<OutPoint> contested() {
-        return contested;
+    /** Notes a stored transaction if it waits for a certificate. */
+    void restore(Transaction transaction) {
+        if (isContested(transaction)) {
+            undecided.add(transaction.txid());
+        }
     }
 
-    /** Those whose inputs are to be locked: all but those that have lost against a certificate. */
-    List<Transaction> kept() {
-        return transactions.entrySet().stream()
-                .filter(one -> !hasLost(one.getKey(), one.getValue()))
-                .map(Map.Entry::getValue)
-                .toList();
+    /**
+     * Takes over one payment.
+     *
+     * @param isApproving whether this node may have approved in the current set. Then no lock is replaced: that would let it
+     *     approve two spends of one output
+     * @return whether the payment is locked now
+     */
+    boolean take(Transaction transaction, boolean isApproving) {
+        Hash txid = transaction.txid();
+        List<Hash> rivals =
+                transaction.spends().stream()
+                        .flatMap(spend -> rival(spend, txid).stream())
+                        .toList();
+        boolean isFinal = locked.isFinal(txid);
+        if (!isFinal
+                && (rivals.stream().anyMatch(locked::isFinal)
+                        || locked.hasFinalRival(transaction))) {
+            return false;
+        }
+        if (isApproving && !isFree(transaction)) {
+            transaction.spends().stream()
+                    .filter(spend -> locks.find(spend).isEmpty())
+                    .forEach(this::contest);
+            return false;
+        }
+        List<OutPoint> disputed =
+                transaction.spends().stream()
+                        .filter(spend ->
+                                !isFinal && (isContested(spend) || rival(spend, txid).isPresent()))
+                        .toList();
+        lock(transaction);
+        disputed.forEach(this::contest);
+        if (disputed.isEmpty()) {
+            readmit.accept(transaction);
+        } else {
+            undecided.add(txid);
+            undecided.addAll(rivals);
+        }
+        return true;
     }
 
-    /** Those that are to be approved. */
-    List<Transaction> chosen() {
-        return kept().stream()
-                .filter(transaction -> transaction.spends().stream().noneMatch(contested::contains))
-                .toList();
+    /** A certificate for the transaction has come: it wins the outputs that are contested. */
+    void onCertificate(Transaction transaction) {
+        if (isContested(transaction) && isFree(transaction)) {
+            lock(transaction);
+            readmit.accept(transaction);
+        }
     }
 
-    /** Those between which nothing decides yet. */
-    List<Hash> undecided() {
-        return contested.stream()
-                .flatMap(outpoint -> claimantsOf(outpoint).stream())
-                .distinct()
-                .toList();
+    /** Whether it spends what nobody may approve before a certificate decides. */
+    boolean isContested(Transaction transaction) {
+        return transaction.spends().stream().anyMatch(this::isContested);
     }
 
-    private NavigableSet<Hash> claimantsOf(OutPoint outpoint) {
-        return claimants.getOrDefault(outpoint, new TreeSet<>());
+    /** The next transactions to request certificates for. They take turns. */
+    List<Hash> nextUndecided() {
+        List<Hash> turn = undecided.stream().limit(REQUESTED_AT_ONCE).toList();
+        turn.forEach(undecided::remove);
+        List<Hash> open =
+                turn.stream()
+                        .filter(txid ->
+                                locked.findUndecided(txid).filter(this::isContested).isPresent())
+                        .toList();
+        undecided.addAll(open);
+        return open;
     }
 
-    private boolean hasLost(Hash txid, Transaction transaction) {
-        return !isProven.test(txid)
-                && transaction.spends().stream()
-                        .flatMap(spend -> claimantsOf(spend).stream())
-                        .anyMatch(isProven);
+    private boolean isContested(OutPoint spend) {
+        return locks.find(spend).filter(lock -> lock.isContested(spend)).isPresent();
+    }
+
+    /** Whether none of its inputs is locked for another transaction. */
+    private boolean isFree(Transaction transaction) {
+        return transaction.spends().stream()
+                .allMatch(spend -> otherHolder(spend, transaction.txid()).isEmpty());
+    }
+
+    /** The other transaction that holds the lock, unless a block has decided it. */
+    private Optional<Hash> rival(OutPoint spend, Hash txid) {
+        return otherHolder(spend, txid).filter(holder -> locked.findUndecided(holder).isPresent());
+    }
+
+    private Optional<Hash> otherHolder(OutPoint spend, Hash txid) {
+        return locks.find(spend)
+                .filter(lock -> !lock.txid().equals(txid) && !lock.isContested(spend))
+                .map(OutputLock::txid);
+    }
+
+    private void lock(Transaction transaction) {
+        Hash txid = transaction.txid();
+        boolean holdsAll =
+                transaction.spends().stream()
+                        .allMatch(spend ->
+                                locks.find(spend).map(OutputLock::txid).equals(Optional.of(txid)));
+        if (!holdsAll || locked.find(txid).isEmpty()) {
+            long now = step.now().getEpochSecond();
+            transaction.spends().forEach(spend -> locks.add(spend, txid, now));
+            locked.add(transaction);
+            step.add(new FinalityEffect.Lock(transaction, now));
+        }
+    }
+
+    private void contest(OutPoint outpoint) {
+        long now = step.now().getEpochSecond();
+        locks.contest(outpoint, now);
+        step.add(new FinalityEffect.Contest(outpoint, now));
     }
 }

@@ -1,17 +1,21 @@
 package io.timecoin.node.finality.handover;
 
 import io.timecoin.node.certificate.finality.FinalityCertificate;
-import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.pool.Certificates;
 import io.timecoin.node.finality.pool.PendingTransaction;
 import io.timecoin.node.finality.pool.Pool;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The transactions for which this node holds locks and that no block has decided. */
 public final class LockedTransactions {
@@ -19,6 +23,12 @@ public final class LockedTransactions {
     private final Pool pool;
     private final Set<Hash> confirmed;
     private final Certificates certificates;
+
+    /** Taken over, and perhaps neither in the mempool nor in the store yet. */
+    private final Map<Hash, Transaction> unwritten = new TreeMap<>();
+
+    /** Cached, because every voter asks for the report. */
+    private Optional<List<Hash>> txids = Optional.empty();
 
     public LockedTransactions(
             FinalityStore stored, Pool pool, Set<Hash> confirmed, Certificates certificates) {
@@ -28,23 +38,79 @@ public final class LockedTransactions {
         this.certificates = certificates;
     }
 
-    /** All of them: those given up are on disk, and the newest in the pool. */
-    SortedMap<Hash, Transaction> all() {
-        SortedMap<Hash, Transaction> all = new TreeMap<>();
-        stored.pending(LockReport.MAX_PARTS * LockReport.MAX_TRANSACTIONS)
-                .forEach(transaction -> all.put(transaction.txid(), transaction));
-        pool.all().stream()
-                .filter(PendingTransaction::isLocked)
-                .forEach(pending -> all.put(pending.txid(), pending.transaction()));
-        all.entrySet().removeIf(one -> isDecided(one.getKey()) || isDecided(one.getValue()));
+    /** All of them, sorted. Approvals since the last block may be missing; a set ends with a block, so its own never are. */
+    List<Hash> txids() {
+        List<Hash> all = txids.orElseGet(this::readTxids);
+        txids = Optional.of(all);
         return all;
     }
 
-    /** A transaction that this node has, locked or not. */
+    /** The same with the latest approvals. It holds one transaction at a time. */
+    List<Hash> readTxids() {
+        Stream<Transaction> inMemory =
+                Stream.concat(
+                        unwritten.values().stream(),
+                        pool.all().stream()
+                                .filter(PendingTransaction::isLocked)
+                                .map(PendingTransaction::transaction));
+        return Stream.concat(inMemory, stored.pending())
+                .filter(transaction -> !isDecided(transaction))
+                .map(Transaction::txid)
+                .sorted()
+                .distinct()
+                .toList();
+    }
+
+    /** A transaction that this node has locked, decided or not. */
     Optional<Transaction> find(Hash txid) {
         return pool.find(txid)
+                .filter(PendingTransaction::isLocked)
                 .map(PendingTransaction::transaction)
+                .or(() -> Optional.ofNullable(unwritten.get(txid)))
                 .or(() -> stored.transaction(txid));
+    }
+
+    /** One that may still enter a block. */
+    Optional<Transaction> findUndecided(Hash txid) {
+        return find(txid).filter(transaction -> !isDecided(transaction));
+    }
+
+    /** A transaction of the mempool, locked or not. */
+    Optional<Transaction> findInMempool(Hash txid) {
+        return pool.find(txid).map(PendingTransaction::transaction);
+    }
+
+    /** An output of a locked or final transaction that may still enter a block. */
+    Optional<Utxo> output(OutPoint outpoint) {
+        List<TxOutput> outputs =
+                pool.find(outpoint.txid())
+                        .filter(PendingTransaction::isFinal)
+                        .map(PendingTransaction::transaction)
+                        .or(() -> findUndecided(outpoint.txid()))
+                        .map(Transaction::outputs)
+                        .orElse(List.of());
+        return outpoint.vout() >= 0 && outpoint.vout() < outputs.size()
+                ? Optional.of(Utxo.of(outpoint, outputs.get(outpoint.vout())))
+                : Optional.empty();
+    }
+
+    /** The handover has just locked it. */
+    void add(Transaction transaction) {
+        unwritten.put(transaction.txid(), transaction);
+        txids = Optional.empty();
+    }
+
+    void onBlock() {
+        txids = Optional.empty();
+    }
+
+    boolean hasUnwritten() {
+        return !unwritten.isEmpty();
+    }
+
+    /** The store shows all earlier effects. */
+    void onWritten() {
+        unwritten.clear();
     }
 
     /** Whether it is in a block. */
@@ -64,16 +130,20 @@ public final class LockedTransactions {
                 || certificates.find(txid).isPresent();
     }
 
+    /** Whether a final transaction of the mempool spends one of its inputs. */
+    boolean hasFinalRival(Transaction transaction) {
+        return pool.rivals(transaction.txid(), transaction.spends()).stream()
+                .anyMatch(PendingTransaction::isFinal);
+    }
+
     /** Stores the certificate of a set that is over, unless it would replace a newer one, which peers may ask for. */
     void keep(FinalityCertificate old) {
         if (pool.find(old.txid()).filter(PendingTransaction::isCertified).isEmpty()
-                && certificates.find(old.txid()).filter(kept -> kept.set() > old.set()).isEmpty()) {
+                && certificates
+                        .find(old.txid())
+                        .filter(kept -> kept.set() >= old.set())
+                        .isEmpty()) {
             certificates.keep(old);
         }
-    }
-
-    /** The number of the set in which this node may approve, as far as the disk says. */
-    long adopted() {
-        return stored.adopted();
     }
 }

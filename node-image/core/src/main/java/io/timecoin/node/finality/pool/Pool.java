@@ -1,15 +1,20 @@
 package io.timecoin.node.finality.pool;
 
 import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BlockRules;
 import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.PoolSize;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The transactions that are in no block yet, first come first served: of two that spend one output, only one is in it.
@@ -57,6 +63,18 @@ public final class Pool {
     private final Map<PublicKey, Integer> voterNumbers = new TreeMap<>();
     private long bytes;
     private long certifiedBytes;
+
+    /** The first transactions that a mempool has room for, with the final ones that may exceed its limit. */
+    public static List<Transaction> asManyAsFit(Stream<Transaction> transactions) {
+        List<Transaction> taken = new ArrayList<>();
+        long room = MAX_BYTES + (long) BUSY_BLOCKS * BlockRules.MAX_BLOCK_BYTES;
+        Iterator<Transaction> rest = transactions.limit(MAX_TRANSACTIONS).iterator();
+        while (room > 0 && rest.hasNext()) {
+            taken.add(rest.next());
+            room -= Bincode.size(taken.getLast());
+        }
+        return taken;
+    }
 
     public Optional<PendingTransaction> find(Hash txid) {
         return Optional.ofNullable(all.get(txid));

@@ -87,17 +87,26 @@ public final class PoolAdmission {
                 : SubmissionOutcome.Reason.INVALID;
     }
 
-    /** First come, first served. */
+    /**
+     * First come, first served, but an orphan yields to a payment whose inputs all exist. Otherwise anybody could block a coin
+     * by spending it together with an invented one.
+     */
     private Optional<SubmissionOutcome> refusalByRivals(PendingTransaction candidate) {
         List<PendingTransaction> rivals =
                 pool.rivals(candidate.txid(), candidate.transaction().spends());
         return rivals.isEmpty()
+                        || (rivals.stream().allMatch(this::isReplaceable)
+                                && outputs.areAvailable(candidate.transaction()))
                 ? Optional.empty()
                 : Optional.of(
                         new SubmissionOutcome.Refused(
                                 SubmissionOutcome.Reason.CONFLICT,
                                 rivals.getFirst().txid()
                                         + " spends one of its inputs and came first"));
+    }
+
+    private boolean isReplaceable(PendingTransaction rival) {
+        return orphans.contains(rival) && !rival.isFinal() && !rival.isLocked();
     }
 
     private Optional<SubmissionOutcome> refusalByRoom(PendingTransaction candidate) {

@@ -1,0 +1,152 @@
+package io.timecoin.node.finality.handover;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TransactionVerdict;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.chain.UtxoSource;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.ReportedPayment;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+
+/**
+ * Turns reported payments into locks, a slice at a time, so that neither the heap nor the event loop has to hold a whole
+ * report. Only a valid spend locks a coin: otherwise one faulty voter could freeze anybody's.
+ *
+ * <p>A payment with an unknown input waits for that parent. The parent may come later in the same takeover, or in a block that
+ * the reporter had and this node lacks.
+ */
+final class Takeover {
+    /** Binary bytes of the payments of one slice. */
+    static final long SLICE_BYTES = 250_000;
+
+    /** What a step costs at least, as bytes of {@link #SLICE_BYTES}. */
+    private static final long STEP_BYTES = 250;
+
+    private final FinalityChain chain;
+    private final TransactionRules rules;
+    private final LockedTransactions locked;
+    private final ReportedPayments reported;
+    private final LockConflicts conflicts;
+
+    /** Own locks that are still to be offered to the next set. */
+    private final Deque<Hash> ownLocks = new ArrayDeque<>();
+
+    /** Parents whose waiting payments are to be checked, each with the last txid that was. The newest goes first. */
+    private final SequencedMap<Hash, Hash> parents = new LinkedHashMap<>();
+
+    Takeover(
+            FinalityChain chain,
+            TransactionRules rules,
+            LockedTransactions locked,
+            ReportedPayments reported,
+            LockConflicts conflicts) {
+        this.chain = chain;
+        this.rules = rules;
+        this.locked = locked;
+        this.reported = reported;
+        this.conflicts = conflicts;
+    }
+
+    /** Queues all own locks and all reported payments. */
+    void begin() {
+        ownLocks.clear();
+        ownLocks.addAll(locked.txids());
+        onOutputsCreated(ReportedPayment.UNCHECKED);
+    }
+
+    /** Queues the payments that wait for this transaction. */
+    void onOutputsCreated(Hash txid) {
+        if (reported.next(txid, Hash.ZERO).isPresent()) {
+            parents.putLast(txid, Hash.ZERO);
+        }
+    }
+
+    /** Queues a stored payment whose parent came just before the last process ended. */
+    void restore(ReportedPayment payment) {
+        if (payment.transaction().spends().stream()
+                .filter(spend -> spend.txid().equals(payment.awaited()))
+                .anyMatch(spend -> output(spend).isPresent())) {
+            parents.putLast(payment.awaited(), Hash.ZERO);
+        }
+    }
+
+    boolean isIdle() {
+        return ownLocks.isEmpty() && parents.isEmpty();
+    }
+
+    /**
+     * Works on the queue until it is empty or so many bytes are done.
+     *
+     * @param isApproving as for {@link LockConflicts#take}
+     */
+    void run(long bytes, boolean isApproving) {
+        long left = bytes;
+        while (left > 0 && !isIdle()) {
+            Optional<Transaction> done =
+                    ownLocks.isEmpty() ? checkNext(isApproving) : takeOwn(isApproving);
+            left -= Math.max(STEP_BYTES, done.map(Bincode::size).orElse(0L));
+        }
+    }
+
+    private Optional<Transaction> takeOwn(boolean isApproving) {
+        Optional<Transaction> own = locked.findUndecided(ownLocks.remove());
+        own.ifPresent(transaction -> conflicts.take(transaction, isApproving));
+        return own;
+    }
+
+    private Optional<Transaction> checkNext(boolean isApproving) {
+        Map.Entry<Hash, Hash> cursor = parents.pollLastEntry();
+        Hash parent = cursor.getKey();
+        Optional<Hash> next = reported.next(parent, cursor.getValue());
+        next.ifPresent(txid -> parents.putLast(parent, txid));
+        Optional<ReportedPayment> waiting =
+                next.flatMap(reported::find).filter(payment -> payment.awaited().equals(parent));
+        waiting.ifPresent(payment -> check(payment, isApproving));
+        return waiting.map(ReportedPayment::transaction);
+    }
+
+    private void check(ReportedPayment payment, boolean isApproving) {
+        reported.remove(payment);
+        Transaction transaction = payment.transaction();
+        Map<OutPoint, Utxo> known = new TreeMap<>();
+        transaction
+                .spends()
+                .forEach(spend -> output(spend).ifPresent(utxo -> known.put(spend, utxo)));
+        UtxoSource inputs = spend -> Optional.ofNullable(known.get(spend));
+        if (locked.isDecided(transaction) || rules.spendsForeign(transaction, inputs)) {
+            return;
+        }
+        Optional<Hash> unknownParent =
+                transaction.spends().stream()
+                        .filter(spend -> !known.containsKey(spend))
+                        .map(OutPoint::txid)
+                        .findFirst();
+        if (unknownParent.isPresent()) {
+            // A parent that has come without the output never will have it.
+            unknownParent
+                    .filter(parent -> !parent.equals(payment.awaited()))
+                    .ifPresent(parent -> reported.add(payment.awaiting(parent)));
+        } else if (isValid(transaction, inputs) && conflicts.take(transaction, isApproving)) {
+            onOutputsCreated(transaction.txid());
+        }
+    }
+
+    private boolean isValid(Transaction transaction, UtxoSource inputs) {
+        return rules.under(chain.rules()).checkInputs(transaction, inputs)
+                instanceof TransactionVerdict.Valid;
+    }
+
+    private Optional<Utxo> output(OutPoint outpoint) {
+        return chain.unspent().find(outpoint).or(() -> locked.output(outpoint));
+    }
+}

@@ -1,0 +1,23 @@
+package io.timecoin.node.finality;
+
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.simulated.MemoryFinalityStore;
+
+/** Writes effects to a store, as a node does. */
+final class Disks {
+    private Disks() {}
+
+    static void write(MemoryFinalityStore disk, FinalityEffect effect) {
+        switch (effect) {
+            case FinalityEffect.Lock(var transaction, long at) -> disk.keepLocks(transaction, at);
+            case FinalityEffect.Contest(var outpoint, long at) -> disk.contest(outpoint, at);
+            case FinalityEffect.Adopted(long set) -> disk.adopt(set);
+            case FinalityEffect.Keep(var proof) -> disk.certificates().put(proof.txid(), proof);
+            case FinalityEffect.KeepReported(var payment) -> disk.keepReported(payment);
+            case FinalityEffect.DeleteReported(var txid, var awaited) ->
+                    disk.deleteReported(txid, awaited);
+            case FinalityEffect.ClearReported() -> disk.clearReported();
+            default -> {}
+        }
+    }
+}

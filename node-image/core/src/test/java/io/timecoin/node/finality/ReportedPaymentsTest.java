@@ -1,0 +1,261 @@
+package io.timecoin.node.finality;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.finality.api.ReportedPayment;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What masternode 0 locks of the payments that masternode 3, honest or not, reports. */
+class ReportedPaymentsTest {
+    private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
+    private static final int REPORTER = 3;
+
+    private final OneApprover world = new OneApprover();
+    private Finality node = world.finality;
+
+    @Test
+    void aForgedSpendOfAFutureCoinDoesNotFreezeIt() {
+        Transaction parent = world.payment();
+        Transaction honest = world.paymentAfter(parent);
+        handOver(List.of(world.forged(honest)));
+
+        take(world.commit(NOW, parent));
+
+        assertThat(approvedAfter(honest)).containsExactly(honest.txid());
+        assertThat(world.disk.reportedPayments()).isEmpty();
+    }
+
+    @Test
+    void aRefusedPaymentAndItsChildFreezeNothing() {
+        Transaction honest = world.payment();
+        Transaction other = world.payments(1).getFirst();
+        Transaction cheap = world.signed(honest.spends(), 1, OneApprover.COIN - 1);
+        handOver(List.of(cheap, join(new OutPoint(cheap.txid(), 0), other)));
+
+        assertThat(approvedAfter(honest, other)).containsExactly(honest.txid(), other.txid());
+    }
+
+    @Test
+    void anOldLoserDoesNotFreezeItsOtherInputOnAPrunedNode() {
+        Transaction winner = world.payment();
+        Transaction other = world.payments(1).getFirst();
+        take(world.commit(NOW, winner));
+        world.disk.forgetBlocks();
+        handOver(List.of(join(winner.spends().getFirst(), other)));
+
+        assertThat(approvedAfter(other)).containsExactly(other.txid());
+    }
+
+    @Test
+    void aForgedOrphanOfAnyPeerDoesNotBlockTheCoinThatItNames() {
+        Transaction honest = world.payment();
+        Transaction orphan = world.forged(join(invented(0, 1).spends().getFirst(), honest));
+        take(new FinalityEvent.Gossiped(orphan, false));
+
+        assertThat(approvedAfter(honest)).containsExactly(honest.txid());
+        assertThat(node.size().transactions()).isOne();
+    }
+
+    @ParameterizedTest(name = "with a restart: {0}")
+    @ValueSource(booleans = {false, true})
+    void aLaggingVoterLocksAReportedPaymentWhenTheBlockWithItsParentComes(boolean restarts) {
+        Transaction parent = world.payment();
+        Transaction rival = world.payments(1).getFirst();
+        Transaction reported = join(new OutPoint(parent.txid(), 0), rival);
+        handOver(List.of(reported));
+
+        FinalityEvent block = world.commit(NOW, parent);
+        if (restarts) {
+            node = world.restarted();
+        }
+        take(restarts ? new FinalityEvent.Started() : block);
+
+        assertThat(approvedAfter(rival)).containsExactly(reported.txid());
+    }
+
+    @Test
+    void noSpendOfANewlyFinalCoinIsApprovedBeforeTheReportedOneIsChecked() {
+        Transaction parent = world.payment();
+        Transaction reported = world.paymentAfter(parent);
+        Transaction rival = world.signed(reported.spends(), 1, OneApprover.COIN / 2);
+        handOver(List.of(reported));
+        take(new FinalityEvent.Gossiped(parent, false));
+        take(new FinalityEvent.Gossiped(rival, false));
+
+        world.approvals(parent, 4)
+                .forEach(batch -> world.store(node.step(new FinalityEvent.Approved(batch), NOW)));
+
+        assertThat(node.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), NOW))
+                .noneMatch(FinalityEffect.Approve.class::isInstance);
+        take(new FinalityEvent.TimerFired(FinalityTimer.TAKEOVER));
+        assertThat(approvedAfter()).containsExactly(reported.txid());
+    }
+
+    @Test
+    void aLateCheckNeverReplacesAnApprovalOfTheCurrentSet() {
+        Transaction parent = world.payment();
+        Transaction approved = world.payments(1).getFirst();
+        Transaction reported = join(new OutPoint(parent.txid(), 0), approved);
+        handOver(List.of(reported));
+        assertThat(approvedAfter(approved)).containsExactly(approved.txid());
+
+        take(world.commit(NOW, parent));
+
+        assertThat(approvedAfter(reported, world.paymentAfter(parent))).isEmpty();
+        assertThat(world.disk.lock(approved.spends().getFirst()).orElseThrow().txid())
+                .isEqualTo(approved.txid());
+    }
+
+    @Test
+    void aChainIsLockedWholeAlthoughTheMempoolRefusesIt() {
+        List<Transaction> chain =
+                Stream.iterate(world.payment(), world::paymentAfter).limit(300).toList();
+
+        handOver(chain);
+
+        assertThat(node.size().transactions()).isLessThan(chain.size());
+        assertThat(node.lockedTransactions()).containsExactlyInAnyOrderElementsOf(chain);
+    }
+
+    @Test
+    void aPaymentThatLeavesTheMempoolAfterItWasReportedIsStillLocked() {
+        Transaction payment = world.payment();
+        take(new FinalityEvent.Gossiped(payment, false));
+        world.report(REPORTER, List.of(payment)).forEach(this::take);
+        node.step(new FinalityEvent.TimerFired(FinalityTimer.RESEND), NOW.plusSeconds(601));
+        assertThat(node.size().transactions()).isZero();
+
+        changeSet();
+
+        assertThat(node.hasTakenOver()).isTrue();
+        assertThat(node.lockedTransactions()).containsExactly(payment);
+    }
+
+    @Test
+    void inventedSpendsAreDeletedOnceTheChainHasPassedTheTakeoverByAnHour() {
+        take(new FinalityEvent.Started());
+        handOver(List.of(invented(0, 1)));
+
+        take(world.commit(NOW.plus(Duration.ofMinutes(59))));
+        assertThat(world.disk.reportedPayments()).hasSize(1);
+        take(world.commit(NOW.plus(Duration.ofMinutes(61))));
+
+        assertThat(world.disk.reportedPayments()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aReportBeyondItsDiskQuotaNeverCountsAndHoldsUpNoOther() {
+        changeSet();
+
+        report(REPORTER, IntStream.range(0, 80).mapToObj(i -> invented(i, 17_000)).toList());
+
+        assertThat(node.hasTakenOver()).isFalse();
+        assertThat(
+                        world.disk
+                                .reportedPayments()
+                                .map(ReportedPayment::transaction)
+                                .mapToLong(Bincode::size)
+                                .sum())
+                .isBetween(60_000_000L, 64_000_000L);
+        report(2, List.of(world.payment()));
+        assertThat(node.hasTakenOver()).isTrue();
+        assertThat(node.lockedTransactions()).containsExactly(world.payment());
+    }
+
+    @Test
+    @Tag("slow")
+    void theLargestReportCompletesButNoTruncatedCopyOfIt() {
+        List<Transaction> largest =
+                world.payments(LockReport.MAX_PARTS * LockReport.MAX_TRANSACTIONS);
+        changeSet();
+
+        int copies = 0;
+        while (!node.hasTakenOver() && copies++ < 20) {
+            assertThat(world.disk.pending()).isEmpty();
+            report(REPORTER, largest);
+        }
+
+        assertThat(copies).isBetween(2, 20);
+        assertThat(world.disk.pending().count()).isEqualTo(largest.size());
+        assertThat(node.reportOf(0)).hasSize(LockReport.MAX_PARTS);
+        world.disk.keepLocks(world.payment(), 1);
+        assertThat(world.restarted().reportOf(0)).isEmpty();
+    }
+
+    /** Spends this output and the coin of another payment. */
+    private Transaction join(OutPoint first, Transaction other) {
+        return world.signed(List.of(first, other.spends().getFirst()), 1, OneApprover.COIN);
+    }
+
+    private Transaction invented(int number, int outputs) {
+        OutPoint noCoin = new OutPoint(Sha256.hash(Bytes.utf8("no coin " + number)), 0);
+        return world.signed(List.of(noCoin), outputs, Fees.DUST);
+    }
+
+    private void handOver(List<Transaction> reported) {
+        changeSet();
+        report(REPORTER, reported);
+        assertThat(node.hasTakenOver()).isTrue();
+    }
+
+    /** With the own report and that of masternode 1, one more completes the handover. */
+    private void changeSet() {
+        world.beginSet(5);
+        take(world.commit(NOW));
+        report(1, List.of());
+    }
+
+    /** A masternode sends its report once, and serves every request that follows. */
+    private void report(int number, List<Transaction> payments) {
+        Map<Hash, Transaction> served =
+                payments.stream().collect(Collectors.toMap(Transaction::txid, Function.identity()));
+        List<FinalityEffect> effects = new ArrayList<>();
+        world.report(number, payments).forEach(part -> effects.addAll(take(part)));
+        while (!effects.isEmpty()) {
+            if (effects.removeLast() instanceof FinalityEffect.Ask(var txids, var from)) {
+                for (Hash txid : txids) {
+                    take(new FinalityEvent.Gossiped(requireNonNull(served.get(txid)), false));
+                }
+                effects.addAll(node.askForReported(from.getFirst()));
+            }
+        }
+    }
+
+    /** What the node approves after these payments are submitted. */
+    private List<Hash> approvedAfter(Transaction... payments) {
+        Stream.of(payments).forEach(payment -> take(new FinalityEvent.Submitted(0, payment)));
+        return take(new FinalityEvent.TimerFired(FinalityTimer.APPROVE)).stream()
+                .filter(FinalityEffect.Approve.class::isInstance)
+                .flatMap(effect -> ((FinalityEffect.Approve) effect).batch().txids().stream())
+                .toList();
+    }
+
+    private List<FinalityEffect> take(FinalityEvent event) {
+        return world.settle(node, event, NOW);
+    }
+}

@@ -1,0 +1,95 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BincodeReader;
+import io.timecoin.node.chain.BincodeWriter;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.ReportedPayment;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The rows of {@link Column#REPORTED}: each payment by its txid, and an index by the parent that it awaits. */
+record ReportedRows(Path directory, RowReads rows) {
+    /** Then the txid; to the transaction, its reporter and its awaited parent. */
+    private static final Bytes PAYMENT = Bytes.of((byte) 0);
+
+    /** Then the awaited parent and the txid; to nothing. */
+    private static final Bytes BY_PARENT = Bytes.of((byte) 1);
+
+    private static final Bytes END = Bytes.of((byte) 2);
+
+    /** Above every txid. */
+    private static final Bytes LAST_TXID = Bytes.fromHex("ff".repeat(Hash.LENGTH + 1));
+
+    static void put(RowWrites writes, ReportedPayment payment) {
+        Bytes value =
+                new BincodeWriter()
+                        .bytes(Bincode.encode(payment.transaction()))
+                        .bytes(payment.reporter().bytes())
+                        .raw(payment.awaited().bytes())
+                        .toBytes();
+        writes.put(Column.REPORTED, key(payment.txid()), value);
+        writes.put(Column.REPORTED, indexKey(payment.awaited(), payment.txid()), Bytes.EMPTY);
+    }
+
+    static void delete(RowWrites writes, Hash txid, Hash awaited) {
+        writes.delete(Column.REPORTED, key(txid));
+        writes.delete(Column.REPORTED, indexKey(awaited, txid));
+    }
+
+    static void clear(RowWrites writes) {
+        writes.deleteRange(Column.REPORTED, PAYMENT, END);
+    }
+
+    Optional<ReportedPayment> find(Hash txid) {
+        return rows.get(Column.REPORTED, key(txid))
+                .map(value ->
+                        StoreCodec.decode(
+                                directory,
+                                () -> "reported payment " + txid,
+                                value,
+                                ReportedRows::decode));
+    }
+
+    Optional<Hash> next(Hash awaited, Hash after) {
+        return firstTxid(
+                LedgerCodec.after(indexKey(awaited, after)),
+                BY_PARENT.concat(awaited.bytes()).concat(LAST_TXID));
+    }
+
+    /** Read one at a time, as the stream is consumed. */
+    Stream<ReportedPayment> all() {
+        return Stream.iterate(
+                        firstTxid(PAYMENT, BY_PARENT),
+                        Optional::isPresent,
+                        last -> firstTxid(LedgerCodec.after(key(last.orElseThrow())), BY_PARENT))
+                .flatMap(txid -> txid.flatMap(this::find).stream());
+    }
+
+    private Optional<Hash> firstTxid(Bytes from, Bytes to) {
+        return rows.keys(Column.REPORTED, from, to, 1).stream()
+                .map(key -> new Hash(key.slice(key.length() - Hash.LENGTH, key.length())))
+                .findFirst();
+    }
+
+    private static ReportedPayment decode(Bytes value) {
+        BincodeReader in = new BincodeReader(value);
+        Transaction transaction = Bincode.decodeTransaction(in.bytes());
+        ReportedPayment payment =
+                new ReportedPayment(transaction, new PublicKey(in.bytes()), in.hash());
+        in.end();
+        return payment;
+    }
+
+    private static Bytes key(Hash txid) {
+        return PAYMENT.concat(txid.bytes());
+    }
+
+    private static Bytes indexKey(Hash awaited, Hash txid) {
+        return BY_PARENT.concat(awaited.bytes()).concat(txid.bytes());
+    }
+}
