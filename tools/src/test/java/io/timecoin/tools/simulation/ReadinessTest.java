@@ -34,6 +34,24 @@ class ReadinessTest {
     }
 
     @Test
+    void aNewVoterIsSyncedOnlyAfterAQuorumHasAnsweredAndANewFullNodeAfterAPeerHas() {
+        VirtualNetwork network = simulation.network(4);
+        VirtualNode follower = network.add(network.keys().signer("follower"));
+        network.start(follower);
+        network.run(SOON);
+        assertThat(follower.status().synced()).isFalse();
+
+        network.start(network.node(0));
+        network.start(network.node(1));
+        network.run(SOON.multipliedBy(2));
+        assertThat(follower.status().synced()).isTrue();
+        assertThat(network.node(0).status().synced()).isFalse();
+
+        network.start(network.node(2));
+        simulation.within(network, SOON, () -> network.node(0).status().synced(), "synced");
+    }
+
+    @Test
     void theOnlyMasternodeOfANetworkNeedsNobody() {
         VirtualNetwork network = simulation.network(1);
         network.startAll();

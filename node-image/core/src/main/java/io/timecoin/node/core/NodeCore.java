@@ -333,7 +333,9 @@ public final class NodeCore {
     }
 
     private boolean isSynced() {
-        return sync.hasCaughtUp() && !driver.isHalted();
+        return sync.hasCaughtUp()
+                && !driver.isHalted()
+                && !(sync.awaitsFirstAnswers() && peers.hasConfiguredPeers());
     }
 
     private void ready(ConnectionId connection, PeerInfo peer) {

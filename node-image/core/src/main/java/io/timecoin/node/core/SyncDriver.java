@@ -114,6 +114,13 @@ final class SyncDriver {
         return sync.hasCaughtUp();
     }
 
+    /** Whether the node has no history of its own, and too few peers have said how far the chain goes. */
+    boolean awaitsFirstAnswers() {
+        return driver.abstention().needsQuorum()
+                ? !sync.hasHeardQuorum()
+                : chain.height() == 0 && !chain.isVoter(own) && !sync.hasHeardAnyPeer();
+    }
+
     boolean isAsking() {
         return sync.isAsking();
     }

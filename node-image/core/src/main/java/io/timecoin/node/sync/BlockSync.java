@@ -3,7 +3,6 @@ package io.timecoin.node.sync;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.sync.BlockBuffer.Fetched;
 import io.timecoin.node.sync.SyncEffect.Arm;
 import io.timecoin.node.sync.SyncEffect.AskBlocks;
@@ -15,18 +14,12 @@ import io.timecoin.node.sync.SyncTimer.BlocksArrived;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Finds out which blocks the node lacks and fetches them (consensus.md, Blocks: sync comes first).
@@ -53,17 +46,13 @@ import java.util.stream.Stream;
  * <p>Every change ends in {@link #advance}, which looks at the state and does what can be done next.
  */
 public final class BlockSync {
-    /** Peers whose faults wait for their return: more than a node has connections. */
-    private static final int REMEMBERED = 256;
-
     private final SyncSettings settings;
     private int quorum;
     private boolean ownMember;
     private final Function<CertifiedBlock, Optional<String>> appender;
     private final Backfill backfill;
-    private final NavigableMap<ConnectionId, SyncPeer> peers = new TreeMap<>();
+    private final SyncPeers peers = new SyncPeers();
     private final BlockBuffer fetched = new BlockBuffer();
-    private final Map<NodeId, Integer> faults = new BoundedMap<>(REMEMBERED);
     private long head;
     private long proven;
     private long committed;
@@ -102,7 +91,7 @@ public final class BlockSync {
 
     /** A peer that serves certified blocks completed its handshake. */
     public List<SyncEffect> peerReady(ConnectionId peer, NodeId node, boolean member) {
-        peers.put(peer, SyncPeer.connected(node, member, faults.getOrDefault(node, 0)));
+        peers.add(peer, node, member);
         backfill.peerReady(peer);
         return List.of(new AskStatus(peer));
     }
@@ -116,18 +105,13 @@ public final class BlockSync {
     public void membersChanged(int newQuorum, boolean isMember, Set<NodeId> members) {
         quorum = newQuorum;
         ownMember = isMember;
-        peers.replaceAll((id, peer) -> peer.inNextSet(members.contains(peer.node())));
+        peers.membersChanged(members);
     }
 
     /** A connection ended; what was asked of it is asked of another. */
     public List<SyncEffect> peerGone(ConnectionId peer) {
         List<SyncEffect> effects = new ArrayList<>();
-        SyncPeer gone = peers.remove(peer);
-        if (gone != null) {
-            faults.remove(gone.node());
-            if (gone.faults() > 0) {
-                faults.put(gone.node(), gone.faults());
-            }
+        if (peers.remove(peer)) {
             backfill.peerGone(peer);
             advance(effects);
         }
@@ -136,7 +120,7 @@ public final class BlockSync {
 
     /** The peer has forgotten the blocks below this height, but for the first. */
     public void keeps(ConnectionId peer, long lowest) {
-        peers.computeIfPresent(peer, (id, known) -> known.with(known.chain().keeping(lowest)));
+        peers.update(peer, known -> known.with(known.chain().keeping(lowest)));
     }
 
     /** The peer showed a valid certificate of this height, or said that its chain has height 0. */
@@ -151,8 +135,7 @@ public final class BlockSync {
 
     private List<SyncEffect> learn(ConnectionId peer, UnaryOperator<PeerChain> news) {
         List<SyncEffect> effects = new ArrayList<>();
-        if (peers.computeIfPresent(peer, (id, known) -> known.with(news.apply(known.chain())))
-                != null) {
+        if (peers.update(peer, known -> known.with(news.apply(known.chain())))) {
             advance(effects);
         }
         return effects;
@@ -161,7 +144,7 @@ public final class BlockSync {
     /** The peer sent certified blocks, asked for or not; those not asked of it are ignored. */
     public List<SyncEffect> received(ConnectionId peer, List<CertifiedBlock> blocks) {
         List<SyncEffect> effects = new ArrayList<>();
-        Optional<BlockRange> range = requestOf(peer);
+        Optional<BlockRange> range = peers.requestOf(peer);
         if (backfill.isAnswer(peer, blocks)) {
             backfill.received(blocks, effects);
             advance(effects);
@@ -173,11 +156,11 @@ public final class BlockSync {
         List<CertifiedBlock> wanted =
                 blocks.stream().filter(block -> range.get().contains(block.height())).toList();
         // A peer that has timed out may still answer that request.
-        if (wanted.isEmpty() && !blocks.isEmpty() && faultsOf(peer) > 0) {
+        if (wanted.isEmpty() && !blocks.isEmpty() && peers.faultsOf(peer) > 0) {
             return effects;
         }
         // Blocks above a gap wait unchecked, which a stranger must not be able to arrange.
-        boolean isUnproven = range.get().start() > provenHeight(peer);
+        boolean isUnproven = range.get().start() > peers.provenHeight(peer);
         if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.get().start())) {
             blame(
                     peer,
@@ -193,7 +176,7 @@ public final class BlockSync {
     /** The next blocks are to be on their way while these are checked: they are appended in a step of their own. */
     private void keep(ConnectionId from, List<CertifiedBlock> blocks, List<SyncEffect> effects) {
         answers++;
-        peers.computeIfPresent(from, (id, known) -> known.idle());
+        peers.update(from, SyncPeer::idle);
         fetched.add(from, blocks);
         requestMissing(effects);
         effects.add(new Arm(new BlocksArrived(), Duration.ZERO));
@@ -217,8 +200,8 @@ public final class BlockSync {
             case BlocksArrived() -> {}
             case BackfillExpired(ConnectionId peer, long end) -> backfill.expired(peer, end);
             case RequestExpired(ConnectionId peer, long start) -> {
-                if (requestOf(peer).filter(range -> range.start() == start).isPresent()) {
-                    peers.computeIfPresent(peer, (id, known) -> known.timedOut());
+                if (peers.requestOf(peer).filter(range -> range.start() == start).isPresent()) {
+                    peers.update(peer, SyncPeer::timedOut);
                     effects.add(new AskStatus(peer));
                 }
             }
@@ -229,12 +212,12 @@ public final class BlockSync {
 
     /** Asks every peer how far its chain goes. */
     public List<SyncEffect> askAll() {
-        return peers.keySet().stream().<SyncEffect>map(AskStatus::new).toList();
+        return peers.ids(_ -> true).stream().<SyncEffect>map(AskStatus::new).toList();
     }
 
     /** Whether blocks above the head are asked of this peer now. */
     public boolean isAsked(ConnectionId peer) {
-        return requestOf(peer).isPresent();
+        return peers.requestOf(peer).isPresent();
     }
 
     /** Whether the node still waits to hear how far the chain goes. */
@@ -244,7 +227,12 @@ public final class BlockSync {
 
     /** Whether a quorum of the members, oneself included if a member, has said how far their chains go. */
     public boolean hasHeardQuorum() {
-        return answeredMembers() >= quorum;
+        return peers.answeredMembers() + (ownMember ? 1 : 0) >= quorum;
+    }
+
+    /** Whether any peer has said how far its chain goes. */
+    public boolean hasHeardAnyPeer() {
+        return peers.chains().anyMatch(PeerChain::answered);
     }
 
     /** Height that some peer proved or the operator knows of and this node lacks, or its own head. */
@@ -276,20 +264,16 @@ public final class BlockSync {
      * has. Without data from elsewhere this node cannot follow.
      */
     public OptionalLong lowestLeft() {
-        List<PeerChain> ahead = chains().filter(chain -> chain.proven() > head).toList();
+        List<PeerChain> ahead = peers.chains().filter(chain -> chain.proven() > head).toList();
         return ahead.stream().anyMatch(chain -> chain.has(head + 1))
                 ? OptionalLong.empty()
                 : ahead.stream().mapToLong(PeerChain::lowest).min();
     }
 
-    private Stream<PeerChain> chains() {
-        return peers.values().stream().map(SyncPeer::chain);
-    }
-
     private void advance(List<SyncEffect> effects) {
         appendInOrder(effects);
-        proven = chains().mapToLong(PeerChain::proven).max().orElse(0);
-        committed = chains().mapToLong(PeerChain::committed).max().orElse(0);
+        proven = peers.chains().mapToLong(PeerChain::proven).max().orElse(0);
+        committed = peers.chains().mapToLong(PeerChain::committed).max().orElse(0);
         requestMissing(effects);
         followClaim(effects);
         if (asking && !isBehind() && hasHeardQuorum()) {
@@ -322,7 +306,7 @@ public final class BlockSync {
                                 + (long) SyncSettings.REQUESTS_AHEAD
                                         * SyncSettings.BLOCKS_PER_REQUEST);
         long next = nextMissing(head + 1);
-        while (next <= last && (next == head + 1 || fetched.hasRoomFor(openRequests() + 1))) {
+        while (next <= last && (next == head + 1 || fetched.hasRoomFor(peers.openRequests() + 1))) {
             BlockRange range =
                     new BlockRange(
                             next, Math.min(last, endOfGap(next, SyncSettings.BLOCKS_PER_REQUEST)));
@@ -339,10 +323,10 @@ public final class BlockSync {
     /** Asks for the height as well, which may be provable with the voters known by now. */
     private void followClaim(List<SyncEffect> effects) {
         long next = head + 1;
-        if (proven >= next || peers.values().stream().anyMatch(peer -> peer.isAsked(next))) {
+        if (proven >= next || !peers.ids(peer -> peer.isAsked(next)).isEmpty()) {
             return;
         }
-        Optional<ConnectionId> claimant = idlePeer(peer -> peer.chain().claims(next));
+        Optional<ConnectionId> claimant = peers.idle(peer -> peer.chain().claims(next));
         if (claimant.isPresent()) {
             request(
                     claimant.get(),
@@ -354,33 +338,26 @@ public final class BlockSync {
 
     /** Who holds up all others while they wait with what lies above is asked no longer alone, and later than others. */
     private void overtakeSlowPeer(List<SyncEffect> effects) {
-        List<Map.Entry<ConnectionId, SyncPeer>> asked =
-                peers.entrySet().stream()
-                        .filter(peer -> peer.getValue().isAsked(head + 1))
-                        .toList();
-        if (asked.size() != 1
-                || answers - asked.getFirst().getValue().askedAfter() < SyncSettings.OVERTAKEN_BY) {
+        List<ConnectionId> asked = peers.ids(peer -> peer.isAsked(head + 1));
+        if (asked.size() != 1) {
             return;
         }
-        BlockRange range = asked.getFirst().getValue().request().orElseThrow();
+        SyncPeer slow = peers.find(asked.getFirst()).orElseThrow();
+        BlockRange range = slow.request().orElseThrow();
         Optional<ConnectionId> faster = idlePeerWith(range);
-        if (faster.isPresent()) {
-            peers.computeIfPresent(asked.getFirst().getKey(), (id, slow) -> slow.demoted());
+        if (answers - slow.askedAfter() >= SyncSettings.OVERTAKEN_BY && faster.isPresent()) {
+            peers.update(asked.getFirst(), SyncPeer::demoted);
             request(faster.get(), range, effects);
         }
     }
 
     private void request(ConnectionId peer, BlockRange range, List<SyncEffect> effects) {
-        peers.computeIfPresent(peer, (id, known) -> known.asked(range, answers));
+        peers.update(peer, known -> known.asked(range, answers));
         effects.add(new AskBlocks(peer, range.start(), range.end()));
         effects.add(
                 new Arm(
                         new RequestExpired(peer, range.start()),
-                        settings.requestTimeout(faultsOf(peer))));
-    }
-
-    private long openRequests() {
-        return peers.values().stream().filter(peer -> peer.request().isPresent()).count();
+                        settings.requestTimeout(peers.faultsOf(peer))));
     }
 
     private long nextMissing(long height) {
@@ -399,53 +376,17 @@ public final class BlockSync {
         return end;
     }
 
-    /** A request on a mere claim does not count: a stranger could delay every block with one. */
     private boolean isOnItsWay(long height) {
-        return fetched.contains(height)
-                || peers.values().stream()
-                        .flatMap(peer ->
-                                peer
-                                        .request()
-                                        .filter(range -> range.start() <= peer.chain().proven())
-                                        .stream())
-                        .anyMatch(range -> range.contains(height));
+        return fetched.contains(height) || peers.isRequested(height);
     }
 
     /** Peers that have the first block of the range will do: they answer with as many as they have. */
     private Optional<ConnectionId> idlePeerWith(BlockRange range) {
-        return idlePeer(peer -> peer.chain().has(range.start()));
-    }
-
-    private Optional<ConnectionId> idlePeer(Predicate<SyncPeer> fits) {
-        return peers.entrySet().stream()
-                .filter(entry -> entry.getValue().request().isEmpty())
-                .filter(entry -> fits.test(entry.getValue()))
-                .min(Comparator.comparingInt(entry -> entry.getValue().faults()))
-                .map(Map.Entry::getKey);
-    }
-
-    private int faultsOf(ConnectionId peer) {
-        return Optional.ofNullable(peers.get(peer)).map(SyncPeer::faults).orElse(0);
-    }
-
-    private long provenHeight(ConnectionId peer) {
-        return Optional.ofNullable(peers.get(peer)).map(known -> known.chain().proven()).orElse(0L);
-    }
-
-    private Optional<BlockRange> requestOf(ConnectionId peer) {
-        return Optional.ofNullable(peers.get(peer)).flatMap(SyncPeer::request);
+        return peers.idle(peer -> peer.chain().has(range.start()));
     }
 
     private void blame(ConnectionId peer, String reason, List<SyncEffect> effects) {
-        peers.computeIfPresent(peer, (id, known) -> known.atFault());
+        peers.update(peer, SyncPeer::atFault);
         effects.add(new Blame(peer, reason));
-    }
-
-    private int answeredMembers() {
-        long others =
-                peers.values().stream()
-                        .filter(peer -> peer.member() && peer.chain().answered())
-                        .count();
-        return (int) others + (ownMember ? 1 : 0);
     }
 }

@@ -1,0 +1,108 @@
+package io.timecoin.node.sync;
+
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.step.BoundedMap;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The peers that serve blocks: what each has, what it is asked for, and its faults, which outlast its connection. */
+final class SyncPeers {
+    /** Peers whose faults wait for their return: more than a node has connections. */
+    private static final int REMEMBERED = 256;
+
+    private final NavigableMap<ConnectionId, SyncPeer> peers = new TreeMap<>();
+    private final Map<NodeId, Integer> faults = new BoundedMap<>(REMEMBERED);
+
+    void add(ConnectionId id, NodeId node, boolean member) {
+        peers.put(id, SyncPeer.connected(node, member, faults.getOrDefault(node, 0)));
+    }
+
+    /** Returns whether the peer was there. */
+    boolean remove(ConnectionId id) {
+        SyncPeer gone = peers.remove(id);
+        if (gone == null) {
+            return false;
+        }
+        faults.remove(gone.node());
+        if (gone.faults() > 0) {
+            faults.put(gone.node(), gone.faults());
+        }
+        return true;
+    }
+
+    /** Returns whether the peer is there. */
+    boolean update(ConnectionId id, UnaryOperator<SyncPeer> change) {
+        return peers.computeIfPresent(id, (_, known) -> change.apply(known)) != null;
+    }
+
+    void membersChanged(Set<NodeId> members) {
+        peers.replaceAll((_, peer) -> peer.inNextSet(members.contains(peer.node())));
+    }
+
+    Optional<SyncPeer> find(ConnectionId id) {
+        return Optional.ofNullable(peers.get(id));
+    }
+
+    List<ConnectionId> ids(Predicate<SyncPeer> which) {
+        return peers.entrySet().stream()
+                .filter(entry -> which.test(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    Stream<PeerChain> chains() {
+        return peers.values().stream().map(SyncPeer::chain);
+    }
+
+    /** Of the fitting peers without a request, the one with the fewest faults. */
+    Optional<ConnectionId> idle(Predicate<SyncPeer> fits) {
+        return peers.entrySet().stream()
+                .filter(entry -> entry.getValue().request().isEmpty())
+                .filter(entry -> fits.test(entry.getValue()))
+                .min(Comparator.comparingInt(entry -> entry.getValue().faults()))
+                .map(Map.Entry::getKey);
+    }
+
+    /** A request on a mere claim does not count: a stranger could delay every block with one. */
+    boolean isRequested(long height) {
+        return peers.values().stream()
+                .flatMap(peer ->
+                        peer
+                                .request()
+                                .filter(range -> range.start() <= peer.chain().proven())
+                                .stream())
+                .anyMatch(range -> range.contains(height));
+    }
+
+    long openRequests() {
+        return peers.values().stream().filter(peer -> peer.request().isPresent()).count();
+    }
+
+    /** The voters that have said how far their chains go. */
+    long answeredMembers() {
+        return peers.values().stream()
+                .filter(peer -> peer.member() && peer.chain().answered())
+                .count();
+    }
+
+    Optional<BlockRange> requestOf(ConnectionId id) {
+        return find(id).flatMap(SyncPeer::request);
+    }
+
+    int faultsOf(ConnectionId id) {
+        return find(id).map(SyncPeer::faults).orElse(0);
+    }
+
+    long provenHeight(ConnectionId id) {
+        return find(id).map(known -> known.chain().proven()).orElse(0L);
+    }
+}
