@@ -191,6 +191,20 @@ tests:
             exp_annotations:
               summary: Payments do not become final
               action: The PaymentsFinal condition in kubectl describe tnet names the masternodes that approve none, and why.
+  - name: a node that stays slow is reported, and one that a full block delays is not
+    interval: 1m
+    input_series:
+      - {series: 'time_node_event_loop_delay_seconds{pod="starved"}', values: 3x20}
+      - {series: 'time_node_event_loop_delay_seconds{pod="busy"}', values: 0x4 7 0x8 7 0x5}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: TimeNodeSlow}
+      - eval_time: 15m
+        alertname: TimeNodeSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, pod: starved}
+            exp_annotations:
+              summary: Events wait more than a second for a masternode's event loop
+              action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
   - name: an overdue backup is reported, and a first one that is still to come is not
     interval: 1m
     input_series:

@@ -60,6 +60,14 @@ spec:
           annotations:
             summary: A masternode has been fetching blocks for a quarter of an hour
             action: Its log says whom it asks; compare its height with that of the others.
+        - alert: TimeNodeSlow
+          # A full block delays events for seconds, but only at one scrape in ten minutes.
+          expr: quantile_over_time(0.5, time_node_event_loop_delay_seconds[5m]) > 1
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: Events wait more than a second for a masternode's event loop
+            action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
     - name: time-operator
       rules:
         - alert: TimeAllMasternodesDown

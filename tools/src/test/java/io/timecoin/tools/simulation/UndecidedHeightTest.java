@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.core.Act;
 import io.timecoin.node.core.NodeEffect;
+import io.timecoin.node.core.NodeReport;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.Message;
@@ -23,6 +24,8 @@ class UndecidedHeightTest {
 
     private final Simulation simulation = new Simulation(1, List.of((_, effect) -> count(effect)));
     private int votesSent;
+    private int proposalsSent;
+    private int resendsReported;
     private int signatureChecks;
 
     @ParameterizedTest
@@ -34,12 +37,15 @@ class UndecidedHeightTest {
         network.startAll();
         network.run(Duration.ofSeconds(40));
         votesSent = 0;
+        proposalsSent = 0;
+        resendsReported = 0;
         signatureChecks = 0;
 
         network.run(MAX_BACKOFF.multipliedBy(RESENDS));
 
         assertThat(network.node(0).status().consensus().round()).isOne();
         assertThat(votesSent).isEqualTo(voters * (voters - 1) * OWN_VOTES * RESENDS);
+        assertThat(resendsReported).isEqualTo(votesSent + proposalsSent);
         assertThat(signatureChecks).isZero();
         network.conditions().loseNothing();
         simulation.within(network, MAX_BACKOFF.plusSeconds(1), () -> network.reached(1), "a block");
@@ -60,6 +66,10 @@ class UndecidedHeightTest {
     private void count(NodeEffect effect) {
         if (effect instanceof Act.Send(var receivers, BlockVote _)) {
             votesSent += receivers.size();
+        } else if (effect instanceof Act.Send(var receivers, BlockProposal _)) {
+            proposalsSent += receivers.size();
+        } else if (effect instanceof NodeReport.Resent(int copies)) {
+            resendsReported += copies;
         }
     }
 }

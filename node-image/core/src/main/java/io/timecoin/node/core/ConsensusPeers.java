@@ -38,6 +38,7 @@ final class ConsensusPeers {
                 table.ready(peer -> peer.hasCapability(Capability.CONSENSUS)).stream()
                         .filter(peer -> backoff.admits(peer, message))
                         .toList();
+        backoff.report();
         ConsensusMessage whole = ConsensusWire.toWire(message);
         if (whole instanceof ConsensusMessage.BlockProposal proposal
                 && proposal.block().transactions().size() > 1) {
@@ -68,6 +69,7 @@ final class ConsensusPeers {
         connection(to)
                 .filter(peer -> backoff.admits(peer, message))
                 .ifPresent(peer -> step.add(new Act.Send(peer, ConsensusWire.toWire(message))));
+        backoff.report();
     }
 
     /** Asks those who have the block, or whoever passed on what they say where none of them is connected. */

@@ -40,6 +40,9 @@ public sealed interface NodeReport extends Act {
     /** Consensus waited for something in vain. */
     record TimedOut(ConsensusTimeout timeout) implements NodeReport {}
 
+    /** A vote or proposal goes again to so many peers that were sent it before. */
+    record Resent(int peers) implements NodeReport {}
+
     /** A peer proved a longer chain. */
     record SyncStarted(long head, long target) implements NodeReport {}
 

@@ -26,6 +26,9 @@ final class ResendBackoff {
     /** How long a peer that dropped a message may wait for it. */
     static final Duration MAX = Duration.ofSeconds(4);
 
+    /** With many peers the cap is this for each, so that a node's copies in a second do not grow with the network. */
+    private static final Duration MAX_PER_PEER = Duration.ofMillis(250);
+
     /** Bytes of a block in binary form that a busy peer reads and checks in a second, at the least. */
     static final long BYTES_PER_SECOND = 500_000;
 
@@ -37,6 +40,7 @@ final class ResendBackoff {
     private final Step<NodeEffect> step;
     private final Map<Signature, Map<ConnectionId, Sent>> sent = new BoundedMap<>(MAX_MESSAGES);
     private long height;
+    private int resent;
 
     ResendBackoff(Step<NodeEffect> step) {
         this.step = step;
@@ -56,6 +60,14 @@ final class ResendBackoff {
         };
     }
 
+    /** Reports the copies since the last call. */
+    void report() {
+        if (resent > 0) {
+            step.add(new NodeReport.Resent(resent));
+            resent = 0;
+        }
+    }
+
     void forget(ConnectionId connection) {
         sent.values().forEach(byPeer -> byPeer.remove(connection));
     }
@@ -70,7 +82,11 @@ final class ResendBackoff {
         if (last != null && (isWithin(last.backoff(), last) || isWithin(atLeast, last))) {
             return false;
         }
-        byPeer.put(to, new Sent(step.now(), last == null ? INITIAL : doubled(last.backoff())));
+        if (last != null) {
+            resent++;
+        }
+        Duration backoff = last == null ? INITIAL : doubled(last.backoff(), byPeer.size());
+        byPeer.put(to, new Sent(step.now(), backoff));
         return true;
     }
 
@@ -79,9 +95,9 @@ final class ResendBackoff {
         return !step.now().isBefore(last.at()) && step.now().isBefore(last.at().plus(wait));
     }
 
-    private static Duration doubled(Duration backoff) {
-        Duration doubled = backoff.multipliedBy(2);
-        return doubled.compareTo(MAX) < 0 ? doubled : MAX;
+    private static Duration doubled(Duration backoff, int peers) {
+        long cap = Math.max(MAX.toMillis(), peers * MAX_PER_PEER.toMillis());
+        return Duration.ofMillis(Math.min(2 * backoff.toMillis(), cap));
     }
 
     private static Duration transferTime(Block block) {

@@ -1,6 +1,7 @@
 package io.timecoin.node.app;
 
 import io.timecoin.node.core.NodeEvent;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,7 +32,9 @@ final class Inbox {
         record Question(FutureTask<?> task) implements Entry {}
     }
 
-    private final BlockingQueue<Entry> queue = new LinkedBlockingQueue<>();
+    private record Queued(Entry entry, long sinceNanos) {}
+
+    private final BlockingQueue<Queued> queue = new LinkedBlockingQueue<>();
     private final Runnable pause;
     private final Runnable resume;
     private boolean paused;
@@ -58,7 +61,7 @@ final class Inbox {
     }
 
     private void add(Entry entry) {
-        queue.add(entry);
+        queue.add(new Queued(entry, System.nanoTime()));
         if (queue.size() >= PAUSE_AT) {
             adjust();
         }
@@ -67,6 +70,12 @@ final class Inbox {
     /** How many entries wait. */
     int size() {
         return queue.size();
+    }
+
+    /** How long the oldest entry has waited. It also grows while the owner thread hangs. */
+    Duration delay() {
+        Queued oldest = queue.peek();
+        return Duration.ofNanos(oldest == null ? 0 : System.nanoTime() - oldest.sinceNanos());
     }
 
     /** The next entry, or null if there is none now. */
@@ -79,11 +88,11 @@ final class Inbox {
         return taken(queue.poll(nanos, TimeUnit.NANOSECONDS));
     }
 
-    private @Nullable Entry taken(@Nullable Entry entry) {
+    private @Nullable Entry taken(@Nullable Queued queued) {
         if (queue.size() <= RESUME_AT) {
             adjust();
         }
-        return entry;
+        return queued == null ? null : queued.entry();
     }
 
     /** Pauses or resumes as the length now asks for; one thread at a time, so that the last order is the right one. */

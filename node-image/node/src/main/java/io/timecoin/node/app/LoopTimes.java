@@ -16,7 +16,7 @@ final class LoopTimes {
     LoopTimes(RuntimeMetrics metrics, Inbox inbox, LoopClock clock) {
         this.metrics = metrics;
         this.clock = clock;
-        metrics.watchInbox(inbox::size);
+        metrics.watchInbox(inbox::size, inbox::delay);
     }
 
     EventLoop.StateMachine steps(EventLoop.StateMachine machine) {

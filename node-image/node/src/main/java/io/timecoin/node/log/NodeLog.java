@@ -90,7 +90,7 @@ public final class NodeLog {
             case EvidenceFound(Evidence evidence) -> write(evidence);
             case MessageRefused refused -> write(refused);
             // Metrics tell how many; a round that starts late has its line.
-            case TransactionHeldBack _, TimedOut _ -> {}
+            case TransactionHeldBack _, TimedOut _, NodeReport.Resent _ -> {}
             case OutputsDiffer differ ->
                     Line.at(Level.ERROR, CHAIN)
                             .with("height", differ.height())

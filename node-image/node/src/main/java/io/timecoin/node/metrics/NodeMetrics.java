@@ -64,6 +64,7 @@ public final class NodeMetrics {
     private final Counter evidence;
     private final Counter refusedMessages;
     private final Counter heldBack;
+    private final Counter resent;
     private final AtomicLong halted;
     private final AtomicLong rebuiltFor;
 
@@ -119,6 +120,7 @@ public final class NodeMetrics {
                 meters.counter(
                         "transactions.held.back",
                         "Transactions withheld from reference nodes to avoid overloading them");
+        resent = meters.counter("consensus.resent", "Copies of votes and proposals sent again");
         halted = meters.figure("halted", "1 if this node has halted and stopped signing");
         rebuiltFor =
                 meters.figure(
@@ -147,6 +149,7 @@ public final class NodeMetrics {
             case EvidenceFound _ -> evidence.increment();
             case MessageRefused _ -> refusedMessages.increment();
             case TransactionHeldBack _ -> heldBack.increment();
+            case NodeReport.Resent(int copies) -> resent.increment(copies);
             case OutputsDiffer differ -> showRebuild(differ.height());
             case Halted _ -> halted.set(1);
             case WaitsToStop _,

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Measures the machinery around the core: event loop and store. Any thread may call. */
@@ -59,8 +60,13 @@ public final class RuntimeMetrics {
                         FINALITY_BUCKETS);
     }
 
-    /** Shows how many events wait for the owner thread; the supplier is asked by other threads. */
-    public void watchInbox(IntSupplier depth) {
+    /** Shows how many events wait for the owner thread, and for how long; other threads ask the suppliers. */
+    public void watchInbox(IntSupplier depth, Supplier<Duration> delay) {
+        meters.watch(
+                "event.loop.delay",
+                "How long the oldest queued event has waited",
+                "seconds",
+                () -> (double) delay.get().toMillis() / Duration.ofSeconds(1).toMillis());
         meters.watch("inbox", "Events queued for the event loop", "events", depth::getAsInt);
     }
 

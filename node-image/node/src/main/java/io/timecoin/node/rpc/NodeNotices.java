@@ -46,6 +46,7 @@ public record NodeNotices(
                     NodeReport.OldBlockKept _,
                     NodeReport.MessageRefused _,
                     NodeReport.TransactionHeldBack _,
+                    NodeReport.Resent _,
                     NodeReport.OutputsDiffer _,
                     NodeReport.Halted _,
                     NodeReport.RulesBegun _,

@@ -119,11 +119,13 @@ class NodeMetricsTest {
         metrics.count(new FinalityNotice.Finalized(payment, 3, 4));
         metrics.count(new FinalityNotice.Confirmed(payment, 7));
         metrics.count(new NodeReport.TransactionHeldBack(Hash.ZERO));
+        metrics.count(new NodeReport.Resent(3));
 
         assertMeter("time_node_transactions_total{fate=\"accepted\"} 1.0");
         assertMeter("time_node_transactions_total{fate=\"confirmed\"} 1.0");
         assertMeter("time_node_transactions_total{fate=\"dropped\"} 0.0");
         assertMeter("time_node_transactions_held_back_total 1.0");
+        assertMeter("time_node_consensus_resent_total 3.0");
     }
 
     private static NodeReport committed(long height, boolean missed) {

@@ -15,7 +15,7 @@ class RuntimeMetricsTest {
     @Test
     void machineryIsMeasured() {
         RuntimeMetrics runtime = new RuntimeMetrics(registry);
-        runtime.watchInbox(() -> 3);
+        runtime.watchInbox(() -> 3, () -> Duration.ofMillis(1_500));
         runtime.stepped(Duration.ofNanos(50_000));
         runtime.stored(Duration.ofMillis(4));
         runtime.checked(Duration.ofNanos(150_000));
@@ -23,6 +23,7 @@ class RuntimeMetricsTest {
         assertThat(registry.scrape().lines())
                 .contains(
                         "time_node_inbox_events 3.0",
+                        "time_node_event_loop_delay_seconds 1.5",
                         "time_node_step_seconds_bucket{le=\"1.0E-4\"} 1",
                         "time_node_store_write_seconds_bucket{le=\"0.005\"} 1",
                         "time_node_signature_check_seconds_bucket{le=\"2.0E-4\"} 1");
@@ -40,7 +41,7 @@ class RuntimeMetricsTest {
     @Test
     void everyMeterHasOurPrefixAndHelp() {
         ProcessMetrics.register(registry);
-        new RuntimeMetrics(registry).watchInbox(() -> 0);
+        new RuntimeMetrics(registry).watchInbox(() -> 0, () -> Duration.ZERO);
         var peers = new PeerMetrics(new Meters(registry));
 
         List<String> types =

@@ -65,7 +65,7 @@ public final class Looks implements AutoCloseable {
         return switch (client.health(access.uri(), name)) {
             case Health.Answered answered ->
                     new Look.Node(name, access, Optional.of(answered.status()), "");
-            case Health.Unreachable(String cause) ->
+            case Health.Unreachable(String cause, _) ->
                     new Look.Node(name, access, Optional.empty(), cause);
             case Health.Foreign _, Health.NotRunning _ ->
                     new Look.Node(name, access, Optional.empty(), "what answers is no masternode");

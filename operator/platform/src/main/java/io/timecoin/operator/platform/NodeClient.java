@@ -7,6 +7,7 @@ import java.net.HttpURLConnection;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -56,7 +57,10 @@ public final class NodeClient implements AutoCloseable {
         } catch (ProtocolException e) {
             return new Health.Foreign("no HTTP: " + e.getMessage());
         } catch (IOException e) {
-            return new Health.Unreachable(cause(e));
+            boolean isSlow =
+                    e instanceof HttpTimeoutException
+                            && !(e instanceof HttpConnectTimeoutException);
+            return new Health.Unreachable(cause(e), isSlow);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Health.Unreachable("the question was interrupted");
@@ -72,7 +76,7 @@ public final class NodeClient implements AutoCloseable {
         String said = "GET /status answers HTTP " + code;
         return code < HttpURLConnection.HTTP_INTERNAL_ERROR
                 ? new Health.Foreign(said)
-                : new Health.Unreachable(said);
+                : new Health.Unreachable(said, code == HttpURLConnection.HTTP_UNAVAILABLE);
     }
 
     private boolean isReady(URI rpc) {

@@ -18,6 +18,8 @@ final class VersionGate implements Gate {
     /** Ends what is said of a container in which no masternode seems to run. */
     private static final String NO_MASTERNODE = "; is that the image of a masternode?";
 
+    private static final String NEEDS_CPU = "; give it more CPU, or run fewer nodes on its machine";
+
     /** A node answers within seconds of its start, long before it has caught up. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(60);
 
@@ -80,6 +82,10 @@ final class VersionGate implements Gate {
                     false,
                     true);
         }
+        if (masternode.health() instanceof Health.Unreachable(String cause, boolean isSlow)
+                && isSlow) {
+            return slow(trial, masternode, "%s is slow: %s%s".formatted(name, cause, NEEDS_CPU));
+        }
         // What has been silent since its start, to the others too, may never have been a
         // masternode. In the final gate, each has passed its wave as one.
         Duration silent = Duration.between(instance.startedAt(), trial.now());
@@ -101,9 +107,15 @@ final class VersionGate implements Gate {
                         name + " does not answer: " + cause(masternode) + doubt, foreign);
     }
 
+    private static Verdict slow(Trial trial, Masternode masternode, String problem) {
+        return trial.network().standing(masternode) == Standing.DOWN
+                ? Verdict.fail(problem)
+                : new Verdict.Unknown(problem, false);
+    }
+
     private static String cause(Masternode masternode) {
         return switch (masternode.health()) {
-            case Health.Unreachable(String cause) -> cause;
+            case Health.Unreachable(String cause, _) -> cause;
             case Health.Foreign(String answer) -> answer;
             case Health.NotRunning() -> "not running";
             case Health.Answered _ -> "its last answer is old";

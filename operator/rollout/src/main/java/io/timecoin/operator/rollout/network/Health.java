@@ -20,8 +20,13 @@ public sealed interface Health {
      * It runs, but there was no usable answer.
      *
      * @param cause for people, e.g. {@code connection refused}
+     * @param isSlow whether it took the request, and did not answer in time
      */
-    record Unreachable(String cause) implements Health {}
+    record Unreachable(String cause, boolean isSlow) implements Health {
+        public Unreachable(String cause) {
+            this(cause, false);
+        }
+    }
 
     /**
      * Something answered that no masternode would: what runs there is no masternode.

@@ -158,6 +158,19 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
     }
 
     @Test
+    void aNodeThatTakesRequestsAndAnswersLateIsSlowAndNotAWrongImage() {
+        change(
+                "gold-0",
+                one -> withHealth(one, new Health.Unreachable("no answer within 1 s", true)));
+        change("gold-0", one -> withInstance(one, started(one, now.minusSeconds(61))));
+        List.of("silver-0", "bronze-0", "free-0").forEach(name -> disconnect(name, "gold-0"));
+
+        assertFails(
+                "version: gold-0 is slow: no answer within 1 s; give it more CPU, or run fewer nodes on its machine");
+        assertThat(judge().isProblemForeign()).isFalse();
+    }
+
+    @Test
     void aMasternodeThatPassedItsWaveAndFallsSilentIsStillAMasternode() {
         atTheEnd = true;
         change("gold-0", one -> withHealth(one, new Health.Unreachable("timed out")));
