@@ -15,13 +15,18 @@ public final class Waiting {
      * @return false if it did not within the limit, or the thread was interrupted
      */
     public static boolean until(Duration limit, BooleanSupplier condition) {
+        return until(limit, STEP, condition);
+    }
+
+    /** The same for a condition that costs something, which is checked at this interval. */
+    public static boolean until(Duration limit, Duration interval, BooleanSupplier condition) {
         long end = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end >= 0) {
                 return false;
             }
             try {
-                Thread.sleep(STEP);
+                Thread.sleep(interval);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return false;

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The ports of one network on this machine: RPC of the masternode in slot i at {@code base + 1 + i}, its P2P at
- * {@code base + 51 + i}, the console of the network at {@code base}. Bases are 100 apart.
+ * {@code base + 51 + i}, the console of the network at {@code base}. Bases are 100 apart. A network with more
+ * than {@link #SLOTS} masternodes continues in the same way in the next blocks.
  */
 public record PortBlock(int base) {
     /** The first block: its first RPC port is 24101, the RPC port of Testnet. */
@@ -23,8 +24,14 @@ public record PortBlock(int base) {
     /** Ports from one block to the next. */
     public static final int SIZE = 100;
 
-    /** Masternodes that find room in a block; beyond that, Kubernetes is the engine. */
+    /** Masternodes that find room in one block. */
     public static final int SLOTS = 49;
+
+    /** Masternodes of one network on one machine: the largest set of voters. */
+    public static final int MAX_MASTERNODES = 100;
+
+    /** Slots of one network, with spare ones for masternodes that are leaving. */
+    public static final int MAX_SLOTS = 3 * SLOTS;
 
     private static final int LAST_BASE = 65_400;
     private static final int P2P_OFFSET = 51;
@@ -44,25 +51,46 @@ public record PortBlock(int base) {
     /**
      * The blocks that a new network may take, in order.
      *
-     * @param takenBases of the other networks of this person, which may be down
+     * @param takenBases of all blocks of this user's other networks, which may be down
      */
-    public static Stream<PortBlock> candidates(SortedSet<Integer> takenBases) {
+    public static Stream<PortBlock> candidates(SortedSet<Integer> takenBases, int masternodes) {
         return IntStream.iterate(FIRST_BASE, base -> base <= LAST_BASE, base -> base + SIZE)
-                .filter(base -> takenBases.stream().noneMatch(taken -> overlap(base, taken)))
-                .mapToObj(PortBlock::new);
+                .mapToObj(PortBlock::new)
+                .filter(block -> block.hasRoomFor(masternodes))
+                .filter(block ->
+                        block.bases(masternodes).noneMatch(base -> overlapsAny(base, takenBases)));
     }
 
     /** Ports for so many masternodes that nobody listens at now, for a benchmark that has the machine to itself. */
     public static PortBlock anyFree(int masternodes) {
         return IntStream.iterate(LAST_BASE, base -> base > FIRST_BASE, base -> base - SIZE)
                 .mapToObj(PortBlock::new)
-                .filter(block -> block.isUnused(masternodes))
+                .filter(block -> block.hasRoomFor(masternodes) && block.isUnused(masternodes))
                 .findFirst()
                 .orElseThrow(() -> CommandException.failed("all blocks of ports are in use"));
     }
 
-    private static boolean overlap(int base, int other) {
-        return Math.abs(base - other) < SIZE;
+    private static boolean overlapsAny(int base, SortedSet<Integer> others) {
+        return others.stream().anyMatch(other -> Math.abs(base - other) < SIZE);
+    }
+
+    /** The bases of the blocks that so many slots take, this one first. */
+    public IntStream bases(int slots) {
+        return IntStream.rangeClosed(0, Math.max(0, slots - 1) / SLOTS).map(i -> base + i * SIZE);
+    }
+
+    private boolean hasRoomFor(int slots) {
+        return bases(slots).allMatch(next -> next <= LAST_BASE);
+    }
+
+    /** The base of the slot's block, plus its number in that block. */
+    private int place(int slot) {
+        if (!hasRoomFor(slot + 1)) {
+            throw CommandException.badInput(
+                    "%d masternodes need ports beyond 65535; choose a --port-base below %d"
+                            .formatted(slot + 1, LAST_BASE - slot / SLOTS * SIZE + 1));
+        }
+        return base + slot / SLOTS * SIZE + slot % SLOTS;
     }
 
     /** Where the network shows itself to a browser. */
@@ -76,7 +104,7 @@ public record PortBlock(int base) {
     }
 
     public int rpc(int slot) {
-        return base + 1 + slot;
+        return place(slot) + 1;
     }
 
     /** Where that RPC port answers on this machine. */
@@ -85,7 +113,7 @@ public record PortBlock(int base) {
     }
 
     public int p2p(int slot) {
-        return base + P2P_OFFSET + slot;
+        return place(slot) + P2P_OFFSET;
     }
 
     /** Whether nobody listens at the ports that so many masternodes use. */

@@ -95,7 +95,8 @@ final class Follower {
                 progress.show(
                         StatusLines.progress(network.started(), network.masternodes(), status));
             }
-            Thread.sleep(LOOK_AGAIN);
+            // The status grows with the network, and so does the CPU for reading it.
+            Thread.sleep(LOOK_AGAIN.multipliedBy(1 + status.members().size() / 10));
         }
     }
 

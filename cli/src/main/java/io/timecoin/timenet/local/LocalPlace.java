@@ -129,12 +129,12 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
     static List<String> beyondLimits(TimeNetwork network) {
         List<String> reasons = new ArrayList<>();
         int masternodes = Masternodes.of(network.getSpec()).size();
-        if (masternodes > PortBlock.SLOTS) {
+        if (masternodes > PortBlock.MAX_MASTERNODES) {
             reasons.add(
                     "spec.masternodes: "
                             + masternodes
                             + " masternodes; one machine runs "
-                            + PortBlock.SLOTS
+                            + PortBlock.MAX_MASTERNODES
                             + " at most, Kubernetes more");
         }
         for (MasternodePool pool : network.getSpec().masternodes()) {

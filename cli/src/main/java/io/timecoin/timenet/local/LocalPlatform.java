@@ -43,13 +43,17 @@ public final class LocalPlatform implements AutoCloseable {
     /** Ends in a row after which a process counts as one that cannot run. */
     private static final int CRASH_LOOP_AFTER = 3;
 
+    /** The nodes share this machine's cores: if all were asked at once, the last would miss the timeout. */
+    private static final int POLLS_AT_ONCE = 12;
+
     private final NetworkFolder network;
     private final NodeProcesses processes;
     private final NodeClient client;
     private final PortBlock ports;
     private final LocalRegistrar registrar;
     private final Clock clock;
-    private final ExecutorService polls = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService polls =
+            Executors.newFixedThreadPool(POLLS_AT_ONCE, Thread.ofVirtual().factory());
 
     public LocalPlatform(
             NetworkFolder network, NodeProcesses processes, PortBlock ports, Clock clock) {

@@ -84,14 +84,23 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
 
     /** Claims the first block that no other network has or uses. */
     PortClaim claimPorts(TimeNetwork wanted) {
-        return PortClaim.first(
-                PortBlock.candidates(
-                        machine.networks().all().stream()
-                                .flatMap(other ->
-                                        StateFiles.read(other.ports(), PortBlock.class).stream())
-                                .map(PortBlock::base)
-                                .collect(Collectors.toCollection(TreeSet::new))),
-                Masternodes.of(wanted.getSpec()).size());
+        int masternodes = Masternodes.of(wanted.getSpec()).size();
+        TreeSet<Integer> taken =
+                machine.networks().all().stream()
+                        .flatMap(NetworkFiles::portBases)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        return PortClaim.first(PortBlock.candidates(taken, masternodes), masternodes);
+    }
+
+    private static Stream<Integer> portBases(NetworkFolder other) {
+        int slots =
+                other.nodes().stream()
+                        .flatMap(node -> node.assignment().stream())
+                        .mapToInt(assignment -> assignment.slot() + 1)
+                        .max()
+                        .orElse(0);
+        return StateFiles.read(other.ports(), PortBlock.class).stream()
+                .flatMap(ports -> ports.bases(slots).boxed());
     }
 
     /**

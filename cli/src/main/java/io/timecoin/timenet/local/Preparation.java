@@ -111,7 +111,7 @@ public record Preparation(NetworkFolder network, PortBlock ports) {
                         .flatMap(node -> node.assignment().stream())
                         .map(Assignment::slot)
                         .collect(Collectors.toSet());
-        return IntStream.range(0, PortBlock.SLOTS)
+        return IntStream.range(0, PortBlock.MAX_SLOTS)
                 .filter(slot -> !taken.contains(slot))
                 .findFirst()
                 .orElseThrow(() ->

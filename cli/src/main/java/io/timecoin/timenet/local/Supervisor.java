@@ -37,11 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-    /** Longest time between two looks: a stopped or crashed node is to be noticed. */
+    /** Longest time between two polls of a small network: a stopped or crashed node is to be noticed. */
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
-
-    /** Between two steps with the processes: a wave waits for the end of each. */
-    private static final Duration STEP = Duration.ofMillis(250);
 
     private static final String NOT_OBSERVED = "NotObserved";
 
@@ -154,11 +151,13 @@ public final class Supervisor {
 
     /** Ends early when something else is wanted than at the last look. */
     private void followFor(Duration pause, long desiredAt) throws InterruptedException {
-        long end = System.nanoTime() + pause.toNanos();
-        for (long left = pause.toNanos();
+        PollIntervals intervals = new PollIntervals(network.nodes().size());
+        long nanos = intervals.reconcile(pause).toNanos();
+        long end = System.nanoTime() + nanos;
+        for (long left = nanos;
                 left > 0 && network.desiredAt() == desiredAt;
                 left = end - System.nanoTime()) {
-            Thread.sleep(Duration.ofNanos(Math.min(left, STEP.toNanos())));
+            Thread.sleep(Duration.ofNanos(Math.min(left, intervals.processCheck().toNanos())));
             step();
         }
     }

@@ -32,6 +32,7 @@ public final class BenchCommand {
                 .addSubcommand(new BenchRollout(machine))
                 .addSubcommand(new BenchMoney(machine))
                 .addSubcommand(new BenchWallet(machine))
-                .addSubcommand(new BenchGrowth(machine));
+                .addSubcommand(new BenchGrowth(machine))
+                .addSubcommand(new BenchScale(machine));
     }
 }

@@ -55,18 +55,23 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
 
     /** Runs a command as a person does, with the start of its Java; gives the seconds that it took. */
     double seconds(String... arguments) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        if (start(arguments).waitFor() != 0) {
+            throw CommandException.failed(
+                    "the benchmark ends: timenet " + String.join(" ", arguments) + " failed");
+        }
+        return Samples.secondsSince(start);
+    }
+
+    /** Starts a command as a person does. */
+    Process start(String... arguments) throws IOException {
         ProcessBuilder command =
                 new ProcessBuilder(machine.requireCheckout().resolve("timenet").toString())
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
         command.command().addAll(List.of(arguments));
         command.environment().putAll(machine.directories().asEnvironment());
-        long start = System.nanoTime();
-        if (command.start().waitFor() != 0) {
-            throw CommandException.failed(
-                    "the benchmark ends: timenet " + String.join(" ", arguments) + " failed");
-        }
-        return Samples.secondsSince(start);
+        return command.start();
     }
 
     @Override

@@ -1,0 +1,61 @@
+package io.timecoin.tools.bench;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.machine.PortBlock;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures large networks of real processes. */
+@Command(
+        name = "scale",
+        description =
+                "Starts local networks with 10-minute blocks, three of them overdue, then measures"
+                        + " each idle and upgrades it. A masternode needs about 150 MB.")
+final class BenchScale extends Benchmark {
+    /** The smallest network that tolerates an upgrade. */
+    private static final int FEWEST = 4;
+
+    @Option(
+            names = "--masternodes",
+            split = ",",
+            paramLabel = "N",
+            defaultValue = "25,49,100",
+            description = "Network sizes. Default: ${DEFAULT-VALUE}.")
+    private List<Integer> sizes = List.of();
+
+    @Option(
+            names = "--skip",
+            split = ",",
+            paramLabel = "PART",
+            description = "Parts to leave out: freeze, idle, upgrade.")
+    private Set<ScaleRound.Part> skipped = Set.of();
+
+    BenchScale(Machine machine) {
+        super(machine);
+    }
+
+    @Override
+    void measure(SeparateMachine apart) throws IOException, InterruptedException {
+        if (sizes.stream().anyMatch(size -> size < FEWEST || size > PortBlock.MAX_MASTERNODES)) {
+            throw CommandException.badInput(
+                    "--masternodes takes sizes from %d to %d"
+                            .formatted(FEWEST, PortBlock.MAX_MASTERNODES));
+        }
+        Set<ScaleRound.Part> parts = EnumSet.allOf(ScaleRound.Part.class);
+        parts.removeAll(skipped);
+        List.of(IMAGE, NEXT_IMAGE).forEach(apart::image);
+        for (int size : sizes) {
+            machine.terminal().say(size + " masternodes");
+            try {
+                new ScaleRound(apart, size, samples).run(parts);
+            } finally {
+                apart.down();
+            }
+        }
+    }
+}
