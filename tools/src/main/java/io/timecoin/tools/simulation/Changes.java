@@ -4,7 +4,6 @@ import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.rules.RuleSettings;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 
 /** Masternodes join a network that runs, decide with the others, and leave again, while coins move. */
 final class Changes {
@@ -16,9 +15,6 @@ final class Changes {
 
     private static final Duration SYNCED = Duration.ofSeconds(10);
     private static final Duration HEALING = Duration.ofSeconds(60);
-
-    /** Most time between two changes under faults, in milliseconds. */
-    private static final int PAUSE_MILLIS = 6_000;
 
     /** Fewer than these never decide. */
     private static final int STAYING = 3;
@@ -117,7 +113,8 @@ final class Changes {
                 new Churn(
                         network,
                         simulation.random(),
-                        new SimulatedRegistrar(network, simulation.random(), spender));
+                        new SimulatedRegistrar(network, simulation.random(), spender),
+                        STAYING);
         network.startAll();
         network.run(Duration.ofSeconds(4));
         spender.start();
@@ -129,47 +126,5 @@ final class Changes {
         Payments.settle(simulation, network, spender);
         simulation.require(
                 network.highest().disk().membership().number() > 0, "somebody came or went");
-    }
-
-    /** One change after the other, of any but those who stay. */
-    private static final class Churn {
-        private final VirtualNetwork network;
-        private final Random random;
-        private final SimulatedRegistrar registrar;
-        private VirtualNode changing;
-        private boolean joins;
-        private boolean stopped;
-
-        Churn(VirtualNetwork network, Random random, SimulatedRegistrar registrar) {
-            this.network = network;
-            this.random = random;
-            this.registrar = registrar;
-            this.changing = network.node(0);
-            this.joins = true;
-        }
-
-        void next() {
-            if (stopped || !registrar.hasCoins()) {
-                return;
-            }
-            if (isDone()) {
-                changing = network.node(random.nextInt(STAYING, network.nodes().size()));
-                joins = !registrar.isMember(changing);
-                if (joins) {
-                    registrar.join(changing);
-                } else {
-                    registrar.leave(changing);
-                }
-            }
-            network.after(Duration.ofMillis(random.nextInt(PAUSE_MILLIS)), this::next);
-        }
-
-        void stop() {
-            stopped = true;
-        }
-
-        boolean isDone() {
-            return registrar.isMember(changing) == joins;
-        }
     }
 }

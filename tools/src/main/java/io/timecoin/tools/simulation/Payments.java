@@ -55,7 +55,8 @@ final class Payments {
     static void settle(Simulation simulation, VirtualNetwork network, Spender spender) {
         simulation.within(
                 network,
-                SETTLED,
+                SETTLED.multipliedBy(
+                        network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL)),
                 () -> network.nodes().stream().allMatch(node -> isSettled(network, node)),
                 "all that is certified is in a block at every node");
         checkCertificates(simulation, network, spender);

@@ -85,7 +85,7 @@ final class RandomFaults {
         }
     }
 
-    private static void repair(VirtualNetwork network) {
+    static void repair(VirtualNetwork network) {
         network.time().order();
         network.heal();
         network.conditions().usualLatency();
@@ -95,7 +95,7 @@ final class RandomFaults {
         network.startAll();
     }
 
-    private static Set<VirtualNode> island(Random random, VirtualNetwork network) {
+    static Set<VirtualNode> island(Random random, VirtualNetwork network) {
         Set<VirtualNode> island = new HashSet<>();
         List<VirtualNode> nodes = network.nodes();
         nodes.stream().filter(_ -> random.nextBoolean()).forEach(island::add);

@@ -78,7 +78,13 @@ enum Scenario {
     LOST_VOTERS_RETURN,
     BOTH_HALVES_RECOVER,
     RECOVERY_AT_ANY_MOMENT,
-    ASYNCHRONOUS;
+    ASYNCHRONOUS,
+    SLOWDOWN_ENDS,
+    CROWDED_START,
+    WORK_GROWS_WITH_THE_VOTERS,
+    FALSE_LOCK_REPORTS,
+    REPORT_FLOOD,
+    GENERATED;
 
     /** Runs it to its end. */
     void run(Simulation simulation) {
@@ -157,6 +163,12 @@ enum Scenario {
             case BOTH_HALVES_RECOVER -> LostQuorums.bothHalvesRecover(simulation);
             case RECOVERY_AT_ANY_MOMENT -> RecoveredPayments.atAnyMoment(simulation);
             case ASYNCHRONOUS -> RandomFaults.asynchronous(simulation);
+            case SLOWDOWN_ENDS -> Overload.slowdownEnds(simulation);
+            case CROWDED_START -> Overload.crowdedStart(simulation);
+            case WORK_GROWS_WITH_THE_VOTERS -> Overload.workGrowsWithTheVoters(simulation);
+            case FALSE_LOCK_REPORTS -> Overload.falseLockReports(simulation);
+            case REPORT_FLOOD -> Overload.reportFlood(simulation);
+            case GENERATED -> Generated.run(simulation);
         }
     }
 
@@ -165,6 +177,7 @@ enum Scenario {
         return this == HUNDRED_MASTERNODES
                 || this == ROLLOUT_OF_HUNDRED
                 || this == FULL_BLOCK
+                || this == REPORT_FLOOD
                 || this == RETURN_AFTER_TEN_THOUSAND_BLOCKS;
     }
 

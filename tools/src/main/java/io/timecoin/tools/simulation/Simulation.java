@@ -1,6 +1,7 @@
 package io.timecoin.tools.simulation;
 
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.core.NodeEffect;
 import io.timecoin.node.core.NodeEvent;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -108,6 +109,16 @@ final class Simulation {
         node.corrupt(
                 new ByzantineMember(
                         node.signer(), network.genesis().hash(), new Random(random.nextLong())));
+    }
+
+    /** Makes the owner of a masternode lie outside of consensus, and report the bait as locked. */
+    void corruptApprovals(VirtualNetwork network, VirtualNode node, List<Transaction> bait) {
+        node.corrupt(
+                new ByzantineApprover(
+                        node.signer(),
+                        network.genesis().hash(),
+                        bait,
+                        new Random(random.nextLong())));
     }
 
     /** Whether the node has proposed a block of its own. */

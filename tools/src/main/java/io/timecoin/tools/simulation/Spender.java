@@ -87,6 +87,20 @@ final class Spender {
         return payment(coins.removeLast());
     }
 
+    /** A spend of the payment's first output. It is not submitted. */
+    Transaction payAfter(Transaction parent) {
+        return payment(Utxo.createdBy(parent).getFirst());
+    }
+
+    /** An attempt at the same payment, which nodes refuse because it pays no fee. */
+    Transaction withoutFee(Transaction payment) {
+        TxOutput all = new TxOutput(COIN, payment.outputs().getFirst().scriptPubkey());
+        return SpendProof.sign(
+                chainId,
+                new Transaction(TransactionRules.VERSION, payment.inputs(), List.of(all), 0, 0),
+                owner);
+    }
+
     /** Submits the transaction every second until it is done: nodes die and forget what is in no block. */
     void insist(Transaction transaction, BooleanSupplier done) {
         if (!done.getAsBoolean()) {

@@ -25,11 +25,13 @@ import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** One node: its core while its process runs, its disk always, and what is wrong with it. */
@@ -43,13 +45,15 @@ final class VirtualNode {
     private final Signer signer;
     private final SignatureVerifier verifier;
     private final VirtualSetup setup = new VirtualSetup();
+    private final VirtualCpu cpu = new VirtualCpu();
     private PeerAddress address;
 
     private VirtualDisk disk;
     private Duration diskDelay = Duration.ZERO;
     private Duration clockSkew = Duration.ZERO;
 
-    private Optional<ByzantineMember> byzantine = Optional.empty();
+    /** Each turns a message for a connection into those that are sent instead. */
+    private final List<BiFunction<Message, ConnectionId, List<Message>>> lies = new ArrayList<>();
 
     private Optional<ProgramFault> defect = Optional.empty();
     private Consumer<StopReason> whenStopped = _ -> {};
@@ -59,9 +63,11 @@ final class VirtualNode {
 
     private final Map<NodeTimer, Long> timers = new HashMap<>();
     private final Deque<NodeEvent> inbox = new ArrayDeque<>();
+    private final Deque<NodeEvent> dueTimers = new ArrayDeque<>();
     private Optional<NodeCore> core = Optional.empty();
     private Optional<RecoveryAnswer> answer = Optional.empty();
-    private boolean writing;
+    private boolean busy;
+    private boolean tookTimer;
     private int life;
     private long timersArmed;
     private long writes;
@@ -137,6 +143,15 @@ final class VirtualNode {
         diskDelay = delay;
     }
 
+    VirtualCpu cpu() {
+        return cpu;
+    }
+
+    /** An estimate of what its running process holds. */
+    long heapBytes() {
+        return HeapEstimate.bytesOf(core.orElseThrow());
+    }
+
     VirtualSetup setup() {
         return setup;
     }
@@ -172,12 +187,16 @@ final class VirtualNode {
     }
 
     /** Its owner lies from now on. */
-    void corrupt(ByzantineMember lies) {
-        byzantine = Optional.of(lies);
+    void corrupt(ByzantineMember liar) {
+        lies.add(liar::insteadOf);
+    }
+
+    void corrupt(ByzantineApprover liar) {
+        lies.add((message, _) -> liar.insteadOf(message));
     }
 
     boolean isByzantine() {
-        return byzantine.isPresent();
+        return !lies.isEmpty();
     }
 
     /** Its process will die at this moment of the write after so many others. */
@@ -190,6 +209,7 @@ final class VirtualNode {
         return isUp()
                 && !apart
                 && plannedCrash.isEmpty()
+                && !cpu.isSlow()
                 && diskDelay.isZero()
                 && clockSkew.isZero();
     }
@@ -223,7 +243,7 @@ final class VirtualNode {
     void start(List<ConfiguredPeer> peers) {
         life++;
         NodeSettings settings = setup.settings(genesis, signer, address, clock());
-        core = Optional.of(new NodeCore(settings, setup.verifier(verifier), disk.load()));
+        core = Optional.of(new NodeCore(settings, setup.verifier(verifier, cpu), disk.load()));
         network.observer().started(this);
         take(new NodeEvent.Started());
         take(new NodeEvent.Endorsed(setup.endorsed()));
@@ -237,9 +257,10 @@ final class VirtualNode {
             disk.loseLastRecord();
         }
         core = Optional.empty();
-        writing = false;
+        busy = false;
         timers.clear();
         inbox.clear();
+        dueTimers.clear();
         network.links().cut(this);
     }
 
@@ -252,37 +273,47 @@ final class VirtualNode {
 
     void take(NodeEvent event) {
         if (isUp()) {
-            inbox.add(event);
+            // As in the event loop, a timeout overtakes the messages that would have prevented it.
+            (event instanceof NodeEvent.TimerFired && cpu.isLimited() ? dueTimers : inbox)
+                    .add(event);
             work();
         }
     }
 
     private void work() {
-        while (isUp() && !writing && !inbox.isEmpty()) {
-            NodeEvent event = inbox.remove();
+        while (isUp() && !busy && !(dueTimers.isEmpty() && inbox.isEmpty())) {
+            NodeEvent event = nextEvent();
             network.observer().taking(this, event);
             perform(core.orElseThrow().step(event, clock()));
         }
     }
 
+    /** Timers go first, but never twice in a row: a tick of the event loop takes at least one event. */
+    private NodeEvent nextEvent() {
+        tookTimer = !dueTimers.isEmpty() && (!tookTimer || inbox.isEmpty());
+        return (tookTimer ? dueTimers : inbox).remove();
+    }
+
+    /** The effects follow when the CPU and the disk are done; the inbox waits meanwhile. */
     private void perform(List<NodeEffect> effects) {
-        if (NodeEffect.writes(effects).isEmpty()) {
-            effects.forEach(this::perform);
-        } else if (diskDelay.isZero()) {
-            write(effects);
-        } else {
-            writing = true;
-            int writer = life;
-            network.after(
-                    diskDelay,
-                    () -> {
-                        if (life == writer) {
-                            writing = false;
-                            write(effects);
-                            work();
-                        }
-                    });
+        boolean stores = !NodeEffect.writes(effects).isEmpty();
+        Runnable done = stores ? () -> write(effects) : () -> effects.forEach(this::perform);
+        Duration delay = cpu.onStep(effects).plus(stores ? diskDelay : Duration.ZERO);
+        if (delay.isZero()) {
+            done.run();
+            return;
         }
+        busy = true;
+        int worker = life;
+        network.after(
+                delay,
+                () -> {
+                    if (life == worker) {
+                        busy = false;
+                        done.run();
+                        work();
+                    }
+                });
     }
 
     private void write(List<NodeEffect> effects) {
@@ -340,10 +371,11 @@ final class VirtualNode {
 
     private void sendAll(List<ConnectionId> to, Message message) {
         for (ConnectionId connection : to) {
-            byzantine
-                    .map(liar -> liar.insteadOf(message, connection))
-                    .orElseGet(() -> List.of(message))
-                    .forEach(said -> network.links().send(this, connection, said));
+            List<Message> said = List.of(message);
+            for (var lie : lies) {
+                said = said.stream().flatMap(one -> lie.apply(one, connection).stream()).toList();
+            }
+            said.forEach(one -> network.links().send(this, connection, one));
         }
     }
 

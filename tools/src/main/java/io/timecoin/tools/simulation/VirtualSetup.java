@@ -112,10 +112,11 @@ final class VirtualSetup {
     }
 
     /** The verifier of a process that starts now. */
-    SignatureVerifier verifier(SignatureVerifier keys) {
+    SignatureVerifier verifier(SignatureVerifier keys, VirtualCpu cpu) {
+        SignatureVerifier charged = new Counting(keys, cpu::onSignatureCheck);
         return signatureCounter
-                .<SignatureVerifier>map(counter -> new Counting(keys, counter))
-                .orElse(keys);
+                .<SignatureVerifier>map(counter -> new Counting(charged, counter))
+                .orElse(charged);
     }
 
     /** The settings of a process that starts now. */

@@ -63,7 +63,13 @@ class ScenarioTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(
             value = Scenario.class,
-            names = {"RANDOM_FAULTS", "RANDOM_FAULTS_AND_LIES", "ASYNCHRONOUS", "LOST_DISK"})
+            names = {
+                "RANDOM_FAULTS",
+                "RANDOM_FAULTS_AND_LIES",
+                "ASYNCHRONOUS",
+                "LOST_DISK",
+                "GENERATED"
+            })
     @Tag("slow")
     void holdsWithManySeeds(Scenario scenario) {
         for (long seed = 1_000; seed < 1_000 + 8L * SEEDS; seed++) {

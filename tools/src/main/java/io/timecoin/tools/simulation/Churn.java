@@ -1,0 +1,52 @@
+package io.timecoin.tools.simulation;
+
+import java.time.Duration;
+import java.util.Random;
+
+/** Masternodes join and leave, one after the other. */
+final class Churn {
+    /** Most time between two changes, in milliseconds. */
+    private static final int PAUSE_MILLIS = 6_000;
+
+    private final VirtualNetwork network;
+    private final Random random;
+    private final SimulatedRegistrar registrar;
+    private final int staying;
+    private VirtualNode changing;
+    private boolean joins;
+    private boolean stopped;
+
+    /** @param staying so many of the first nodes never leave */
+    Churn(VirtualNetwork network, Random random, SimulatedRegistrar registrar, int staying) {
+        this.staying = staying;
+        this.network = network;
+        this.random = random;
+        this.registrar = registrar;
+        this.changing = network.node(0);
+        this.joins = true;
+    }
+
+    void next() {
+        if (stopped || !registrar.hasCoins()) {
+            return;
+        }
+        if (isDone()) {
+            changing = network.node(random.nextInt(staying, network.nodes().size()));
+            joins = !registrar.isMember(changing);
+            if (joins) {
+                registrar.join(changing);
+            } else {
+                registrar.leave(changing);
+            }
+        }
+        network.after(Duration.ofMillis(random.nextInt(PAUSE_MILLIS)), this::next);
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    boolean isDone() {
+        return registrar.isMember(changing) == joins;
+    }
+}

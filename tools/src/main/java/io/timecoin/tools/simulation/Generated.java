@@ -1,0 +1,183 @@
+package io.timecoin.tools.simulation;
+
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.masternode.AdmissionRule;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * A scenario that its seed chooses: size, block interval, CPU speed and a set of {@link Ingredient}s that all act at once. It
+ * finds the faults where two features meet. Afterwards everything is repaired, and the network must recover.
+ */
+final class Generated {
+    private enum Ingredient {
+        CRASHES,
+        PARTITIONS,
+        SLOW_DISKS,
+        SLOWDOWNS,
+        WRONG_CLOCKS,
+        LATENCY,
+        PRUNING,
+        LARGE_PAYMENTS,
+        DOUBLE_SPENDS,
+        LIAR,
+        MEMBERSHIP_CHANGES,
+        RULE_SET_3
+    }
+
+    private static final List<Integer> SIZES = List.of(4, 4, 5, 7, 10);
+    private static final List<Integer> INTERVAL_SECONDS = List.of(2, 2, 5, 20);
+
+    /** Shares of a core. */
+    private static final List<Double> SPEEDS = List.of(1.0, 0.3, 0.1);
+
+    private static final int ACTIONS = 40;
+    private static final int LONGEST_PAUSE_MILLIS = 2_500;
+
+    /** After the repair every node commits a new block within this time, and one interval. */
+    private static final Duration HEALING = Duration.ofSeconds(60);
+
+    /** Blocks that a pruned node keeps. */
+    private static final int KEPT_BLOCKS = 20;
+
+    private final Simulation simulation;
+    private final Random random;
+    private final Set<Ingredient> ingredients = EnumSet.noneOf(Ingredient.class);
+    private final VirtualNetwork network;
+    private final Spender spender;
+    private final Treasury treasury;
+
+    private Generated(Simulation simulation) {
+        this.simulation = simulation;
+        this.random = simulation.random();
+        EnumSet.allOf(Ingredient.class).stream()
+                .filter(_ -> random.nextBoolean())
+                .forEach(ingredients::add);
+        List<Genesis.Allocation> coins = new ArrayList<>(SimulatedRegistrar.allocations());
+        coins.addAll(Treasury.allocations());
+        this.network =
+                simulation.network(
+                        any(SIZES),
+                        Duration.ofSeconds(any(INTERVAL_SECONDS)),
+                        AdmissionRule.FREE,
+                        coins);
+        this.spender = new Spender(network, random, has(Ingredient.DOUBLE_SPENDS));
+        this.treasury = new Treasury(network);
+    }
+
+    static void run(Simulation simulation) {
+        Generated scenario = new Generated(simulation);
+        try {
+            scenario.run();
+        } catch (Violation found) {
+            throw new Violation(found.getMessage() + " (" + scenario + ")");
+        }
+    }
+
+    private void run() {
+        HonestOwner owner = new HonestOwner(network, spender);
+        start(owner);
+        Optional<Churn> churn =
+                has(Ingredient.MEMBERSHIP_CHANGES)
+                        ? Optional.of(
+                                new Churn(
+                                        network,
+                                        random,
+                                        new SimulatedRegistrar(network, random, spender),
+                                        network.members().size()))
+                        : Optional.empty();
+        churn.ifPresent(Churn::next);
+        spender.start();
+        for (int i = 0; i < ACTIONS && !ingredients.isEmpty(); i++) {
+            network.run(Duration.ofMillis(random.nextInt(1, LONGEST_PAUSE_MILLIS)));
+            act(any(List.copyOf(ingredients)), any(network.nodes()));
+        }
+        network.up().forEach(node -> Overload.requireWithinHeapBudget(simulation, node));
+        churn.ifPresent(Churn::stop);
+        spender.stop();
+
+        RandomFaults.repair(network);
+        Overload.runAllAt(network, 1);
+        long next = network.height() + 1;
+        simulation.within(
+                network,
+                HEALING.plus(network.blockInterval()),
+                () -> network.reached(next),
+                "blocks resume");
+        owner.pay(simulation);
+        Payments.settle(simulation, network, spender);
+    }
+
+    private void start(HonestOwner owner) {
+        if (has(Ingredient.MEMBERSHIP_CHANGES)) {
+            network.add(network.keys().signer("guest 1"));
+            network.add(network.keys().signer("guest 2"));
+        }
+        if (has(Ingredient.RULE_SET_3)) {
+            network.nodes().forEach(node -> node.setup().configure(Timescale.USUAL.settings()));
+        }
+        if (has(Ingredient.LIAR)) {
+            VirtualNode liar = network.node(1);
+            simulation.corrupt(network, liar);
+            simulation.corruptApprovals(network, liar, owner.baitFor(liar));
+        }
+        Overload.runAllAt(network, any(SPEEDS));
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+    }
+
+    private void act(Ingredient ingredient, VirtualNode node) {
+        switch (ingredient) {
+            case CRASHES -> {
+                network.startAll();
+                node.crashAt(0, CrashMoment.any(random));
+            }
+            case PARTITIONS -> {
+                if (random.nextBoolean()) {
+                    network.separate(RandomFaults.island(random, network));
+                } else {
+                    network.heal();
+                    network.links().breakOne(random);
+                }
+            }
+            case SLOW_DISKS -> node.slowDisk(Duration.ofMillis(random.nextInt(300)));
+            case SLOWDOWNS -> node.cpu().runAt(random.nextBoolean() ? 0.003 : 1);
+            case WRONG_CLOCKS -> node.skewClock(Duration.ofSeconds(random.nextInt(-30, 30)));
+            case LATENCY ->
+                    network.conditions()
+                            .latency(Duration.ZERO, Duration.ofMillis(random.nextInt(1, 400)));
+            case PRUNING -> prune(node);
+            case LARGE_PAYMENTS -> spender.submit(treasury.pay(1, random.nextInt(2, 3_000)));
+            case DOUBLE_SPENDS, LIAR, MEMBERSHIP_CHANGES, RULE_SET_3 -> {}
+        }
+    }
+
+    /** The first node keeps all blocks, for whoever falls further behind than the others keep. */
+    private void prune(VirtualNode node) {
+        long below = node.height() - KEPT_BLOCKS;
+        if (node != network.node(0) && node.isUp() && below > node.disk().lowest()) {
+            node.crash();
+            node.disk().pruneBelow(below);
+            network.start(node);
+        }
+    }
+
+    private boolean has(Ingredient ingredient) {
+        return ingredients.contains(ingredient);
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    @Override
+    public String toString() {
+        return "%d nodes, blocks every %s, %s"
+                .formatted(network.nodes().size(), network.blockInterval(), ingredients);
+    }
+}

@@ -1,0 +1,74 @@
+package io.timecoin.tools.simulation;
+
+import io.timecoin.node.core.Act;
+import io.timecoin.node.core.NodeEffect;
+import io.timecoin.node.core.NodeReport;
+import io.timecoin.node.core.Write;
+import io.timecoin.node.peers.PeerReport;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What a node's work costs. Work is always counted, and takes virtual time once a scenario has set a speed. The costs are
+ * rough figures from the CPU time of real nodes in {@code bench money} and {@code bench scale}.
+ */
+final class VirtualCpu {
+    private static final Duration SIGNATURE_CHECK = Duration.ofNanos(100_000);
+
+    /** Handling an event, or sending a message to one peer. */
+    private static final Duration MESSAGE = Duration.ofNanos(200_000);
+
+    /** One end of a TLS handshake, in a JVM that has just started. */
+    private static final Duration HANDSHAKE = Duration.ofMillis(50);
+
+    /** Locking a payment, or committing it with a block. */
+    private static final Duration STORED_PAYMENT = Duration.ofNanos(100_000);
+
+    private Duration used = Duration.ZERO;
+    private Duration charged = Duration.ZERO;
+    private double speed = Double.POSITIVE_INFINITY;
+
+    /** @param share of one core */
+    void runAt(double share) {
+        speed = share;
+    }
+
+    boolean isLimited() {
+        return Double.isFinite(speed);
+    }
+
+    /** Whether it has less than a core. */
+    boolean isSlow() {
+        return speed < 1;
+    }
+
+    /** CPU time of all its processes. */
+    Duration used() {
+        return used;
+    }
+
+    void onSignatureCheck() {
+        used = used.plus(SIGNATURE_CHECK);
+    }
+
+    /** Counts a step with these effects, and returns how long it took. */
+    Duration onStep(List<NodeEffect> effects) {
+        used = effects.stream().map(VirtualCpu::cost).reduce(used.plus(MESSAGE), Duration::plus);
+        Duration work = used.minus(charged);
+        charged = used;
+        return Duration.ofNanos(Math.round((double) work.toNanos() / speed));
+    }
+
+    private static Duration cost(NodeEffect effect) {
+        return switch (effect) {
+            case Act.Send send -> MESSAGE.multipliedBy(send.to().size());
+            case Act.Dial _ -> MESSAGE;
+            case NodeReport.Peers(PeerReport.HandshakeBegun _) -> HANDSHAKE;
+            case Write.Lock _, Write.KeepReported _ -> STORED_PAYMENT;
+            case Write.Commit commit ->
+                    STORED_PAYMENT.multipliedBy(commit.block().block().transactions().size());
+            case Write _, Act _, NodeEffect.Arm _, NodeEffect.Restart _, NodeEffect.Stop _ ->
+                    Duration.ZERO;
+        };
+    }
+}
