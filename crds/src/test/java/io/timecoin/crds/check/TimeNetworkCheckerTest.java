@@ -93,6 +93,7 @@ class TimeNetworkCheckerTest {
                 "/spec/masternodes/0/labels ~ {team: chain}",
                 "/spec/masternodes/0/env ~ [{name: TIME_LOG_FORMAT, value: json}]",
                 "/spec/masternodes/0/env ~ [{name: TIME_LOG_LEVEL, valueFrom: {secretKeyRef: {name: mine, key: level}}}]",
+                "/spec/masternodes/0/env ~ [{name: _JAVA_OPTIONS, value: -Xmx300m}]",
                 "/spec/masternodes/0/envFrom ~ [{configMapRef: {name: mine}, prefix: TIME_}]",
                 "/spec/masternodes/0/serviceAccountName ~ chain.reader",
                 "/spec/masternodes/0/volumes ~ [{name: logs, emptyDir: {sizeLimit: 1Gi}}]",

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record EnvSetting(
         @JsonPropertyDescription("Name of the variable, such as TIME_LOG_FORMAT.")
                 @Required
-                @Pattern("^[A-Z][A-Z0-9_]*$")
+                @Pattern("^[A-Z_][A-Z0-9_]*$")
                 @Size(max = 63)
                 String name,
         @JsonPropertyDescription("Value of the variable.") @Default("\"\"") @Size(max = 1024)
