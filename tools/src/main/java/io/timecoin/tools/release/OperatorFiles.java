@@ -90,8 +90,6 @@ record OperatorFiles(Path root, String version, Optional<String> registry) {
         Path chart = root.resolve("manifests/chart");
         SortedMap<String, Packed> files = new TreeMap<>();
         Packed.add(files, "", chart);
-        // The chart links to the CRD and the monitoring files; its archive holds their content.
-        files.replaceAll((path, _) -> new Packed.Copy(chart.resolve(path)));
         if (registry.isPresent()) {
             ObjectNode values = (ObjectNode) YAML.readTree(chart.resolve("values.yaml").toFile());
             values.withObject("/image").put("registry", registry.get());
