@@ -157,7 +157,7 @@ final class Generated {
         }
     }
 
-    /** The first node keeps all blocks, for whoever falls further behind than the others keep. */
+    /** The first node keeps all blocks, for a node that falls further behind than the others keep. */
     private void prune(VirtualNode node) {
         long below = node.height() - KEPT_BLOCKS;
         if (node != network.node(0) && node.isUp() && below > node.disk().lowest()) {

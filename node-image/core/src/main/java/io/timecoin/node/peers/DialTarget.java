@@ -14,7 +14,7 @@ final class DialTarget {
         QUEUED,
         /** Dialled, up to the end of the handshake. */
         DIALLING,
-        /** The peer has a ready connection, whoever dialled it. */
+        /** The peer has a ready connection, inbound or outbound. */
         CONNECTED,
         /** This node itself answers there. */
         SELF

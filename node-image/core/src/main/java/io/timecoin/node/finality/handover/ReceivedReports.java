@@ -48,7 +48,7 @@ final class ReceivedReports {
                 : bySet.values().stream().flatMap(ofSet -> ofSet.values().stream()).toList();
     }
 
-    /** Forgets the reports of the sets before this one, and of sets that the chain no longer knows. */
+    /** Forgets the reports of the sets before this one, and of sets older than those that the chain keeps. */
     void forgetBefore(long set) {
         bySet.keySet().removeIf(number -> number < set || chain.setOf(number).isEmpty());
     }
