@@ -78,9 +78,9 @@ public final class TimeCli {
 
     private static ExitCode codeOf(WalletException wallet) {
         return switch (wallet.reason()) {
-            case FILE -> ExitCode.NOT_FOUND;
+            case FILE, UNCONFIRMED -> ExitCode.NOT_FOUND;
             case WRONG_PASSPHRASE, BAD_INPUT, INSUFFICIENT_FUNDS -> ExitCode.BAD_INPUT;
-            case DAMAGED, IN_USE -> ExitCode.FAILED;
+            case DAMAGED, IN_USE, DROPPED_BRANCH -> ExitCode.FAILED;
         };
     }
 }

@@ -60,10 +60,14 @@ class HistoryTest {
                         "getrawmempool",
                         "[\"%s\",\"%s\"]".formatted(strangers.txid(), coming.txid()));
         shell.node()
-                .answer(
+                .answerWith(
                         "getaddresshistory",
-                        "[{\"txid\":\"%s\",\"height\":8},{\"txid\":\"%s\",\"height\":7}]"
-                                .formatted(out.txid(), in.txid()));
+                        parameters ->
+                                List.of(shell.address(), THEM.toString())
+                                                .contains(parameters.path(0).asText())
+                                        ? "[{\"txid\":\"%s\",\"height\":8},{\"txid\":\"%s\",\"height\":7}]"
+                                                .formatted(out.txid(), in.txid())
+                                        : "[]");
         shell.node().refuse("gettransaction[\"" + Hash.ZERO + "\"]", StubNode.NOT_FOUND);
         known(strangers, "\"state\":\"pending\",\"timestamp\":100");
         known(coming, "\"state\":\"final\",\"timestamp\":100");

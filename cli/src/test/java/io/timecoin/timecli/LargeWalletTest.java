@@ -36,7 +36,7 @@ class LargeWalletTest {
 
     @Test
     void theThousandAndFirstAddressCountsAndPays() {
-        shell.offline("wallet", "new-address", "--count", "1000");
+        shell.offline("wallet", "new-address", "--count", "1000", "--offline");
         String last = shell.out().lines().toList().getLast();
         shell.node()
                 .answerWith(
@@ -174,6 +174,9 @@ class LargeWalletTest {
 
     /** Newest first: the reward of height n comes at noon of day n. */
     private String dailyRewards(JsonNode parameters) {
+        if (!parameters.path(0).toString().contains(shell.address())) {
+            return "{\"transfers\":[],\"complete_from\":0}";
+        }
         long below = WalletCalls.Cursor.parse(parameters.path(1).asText()).height();
         long lowest = Math.max(1, below - parameters.path(2).asInt());
         List<String> page =

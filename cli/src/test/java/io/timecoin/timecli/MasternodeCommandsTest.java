@@ -146,7 +146,7 @@ class MasternodeCommandsTest {
         shell.node()
                 .status(
                         """
-                        {"nodeId":"%s","rules":{"inForce":%d,"known":3},
+                        {"nodeId":"%s","synced":true,"rules":{"inForce":%d,"known":3},
                          "consensus":{"members":[%s]},"peers":[%s]}
                         """
                                 .formatted(

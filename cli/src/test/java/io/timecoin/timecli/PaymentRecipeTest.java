@@ -7,11 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipe of accepting-payments.md keeps whole lines only, when the disk fills up in the middle of one. */
 class PaymentRecipeTest {
+    private static final Pattern SCRIPT = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
+
     /** Limits files to 512 bytes; writing more then fails instead of killing the shell. */
     private static final String FULL_DISK = "trap '' XFSZ; ulimit -f 1; ";
 
@@ -47,6 +51,19 @@ class PaymentRecipeTest {
     }
 
     @Test
+    void reconcilingNamesTheDroppedDepositsOnce() throws Exception {
+        Path deposits =
+                Files.writeString(
+                        folder.resolve("deposits"),
+                        "5:0 tx:0 address 1250\n9:0 gone:0 address 7\n");
+
+        assertThat(run("reconcile_deposits && reconcile_deposits")).isZero();
+
+        assertThat(deposits).hasContent("7:0 tx:0 address 1250\n");
+        assertThat(folder.resolve("dropped")).hasContent("9:0 gone:0 address 7\n");
+    }
+
+    @Test
     void halfAnIdNeverMarksAnotherWithdrawalAsPaid() throws Exception {
         Path paid = Files.writeString(folder.resolve("paid"), EARLIER);
         Files.writeString(folder.resolve("withdrawals"), "w-12 address 5\nw-1 address 7\n");
@@ -60,8 +77,11 @@ class PaymentRecipeTest {
 
     private int run(String commands) throws IOException, InterruptedException {
         String page = Files.readString(Path.of("..", "docs", "accepting-payments.md"), UTF_8);
-        int start = page.indexOf("```sh\n") + "```sh\n".length();
-        String recipe = page.substring(start, page.indexOf("```", start));
+        String recipe =
+                SCRIPT.matcher(page)
+                        .results()
+                        .map(found -> found.group(1))
+                        .collect(Collectors.joining());
         return new ProcessBuilder("sh", "-c", recipe + commands)
                 .directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -2,6 +2,7 @@ package io.timecoin.timecli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Answers JSON-RPC over plain requests with what a test has prepared, and keeps what it was asked. It has no WebSockets, like
@@ -30,12 +32,15 @@ final class StubNode implements AutoCloseable {
     static final String NOT_FOUND =
             "{\"code\":-5,\"message\":\"unknown\",\"data\":{\"reason\":\"NOT_FOUND\"}}";
 
+    static final String SYNCED = "{\"synced\":true}";
+
     private static final JsonMapper JSON = new JsonMapper();
 
     private final HttpServer server;
     private final Map<String, Function<JsonNode, String>> results = new ConcurrentHashMap<>();
     private final Map<String, String> errors = new ConcurrentHashMap<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
+    private volatile Supplier<String> status = () -> SYNCED;
 
     StubNode() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -46,6 +51,10 @@ final class StubNode implements AutoCloseable {
         }
         refuse("getfinalityproof", NOT_FOUND);
         answer("masternodelist", "{\"masternodes\":[]}");
+        answer("getblockchaininfo", "{\"pruned\":false}");
+        answer("getaddresshistory", "[]");
+        answer("listunspent", "[]");
+        server.createContext("/status", this::answerStatus);
         server.start();
     }
 
@@ -70,15 +79,19 @@ final class StubNode implements AutoCloseable {
 
     /** From now on {@code GET /status} answers with this JSON. */
     void status(String json) {
-        byte[] body = json.getBytes(StandardCharsets.UTF_8);
-        server.createContext(
-                "/status",
-                exchange -> {
-                    try (exchange) {
-                        exchange.sendResponseHeaders(200, body.length);
-                        exchange.getResponseBody().write(body);
-                    }
-                });
+        status(() -> json);
+    }
+
+    void status(Supplier<String> json) {
+        status = json;
+    }
+
+    private void answerStatus(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            byte[] body = status.get().getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
     }
 
     /** From now on every transaction is accepted and has this state. */
@@ -139,6 +152,11 @@ final class StubNode implements AutoCloseable {
                         JSON.readTree(
                                 Objects.requireNonNull(results.get(prepared), call)
                                         .apply(request.path("params"))));
+                if (method.equals("listunspent")) {
+                    String asked = request.at("/params/2").toString();
+                    ((ArrayNode) answer.path("result"))
+                            .removeIf(coin -> !asked.contains(coin.path("address").asText()));
+                }
             }
             byte[] body = answer.toString().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);

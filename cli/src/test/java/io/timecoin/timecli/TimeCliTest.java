@@ -117,11 +117,11 @@ class TimeCliTest extends WithStubNode {
     void balanceCountsAllCoinsHoweverManyPagesTheyFill() {
         wallet("create", "--genesis", file("genesis.json"));
         String owner = out().strip();
-        node.answer("listunspent", coins(0, 10_000));
+        node.answer("listunspent", coins(owner, 0, 10_000));
         node.answer(
                 "listunspent[0,%d,[\"%s\"],10000,\"%064x:0\",true]"
                         .formatted(Long.MAX_VALUE, owner, 9_999),
-                coins(10_000, 10_007));
+                coins(owner, 10_000, 10_007));
 
         assertThat(
                         run(
@@ -137,11 +137,11 @@ class TimeCliTest extends WithStubNode {
         assertThat(out().lines().toList().getLast()).endsWith(" 10007");
     }
 
-    private static String coins(int from, int to) {
+    private static String coins(String owner, int from, int to) {
         return IntStream.range(from, to)
                 .mapToObj(number ->
                         "{\"txid\":\"%064x\",\"vout\":0,\"amount\":1,\"spendable\":true,\"address\":\"%s\"}"
-                                .formatted(number, LEGACY_ADDRESS))
+                                .formatted(number, owner))
                 .collect(Collectors.joining(",", "[", "]"));
     }
 

@@ -85,7 +85,8 @@ public final class Account {
     /**
      * Plans a request, and changes nothing. If the wallet knows its id, only what is still unpaid is planned.
      *
-     * @throws WalletException if the id belongs to another payment, an address is on another network, or the coins do not suffice
+     * @throws WalletException if the id belongs to another payment, an address is on another network, the coins do not suffice,
+     *     or the node does not confirm a transaction of this id that was final
      */
     public Quote quote(Order request) throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : request.recipients()) {
@@ -105,6 +106,7 @@ public final class Account {
                             + request.id().orElseThrow()
                             + " belongs to a payment with other recipients or amounts; nothing was sent");
         }
+        requireStillFinal(order);
         Holdings holdings = holdings();
         PaymentPlan plan = plan(order, holdings.coins(Holdings.State.SPENDABLE));
         long away =
@@ -114,6 +116,27 @@ public final class Account {
                                 .toList());
         return new Quote(
                 order, plan, holdings, holdings.sum(Holdings.State.SPENDABLE) - away - plan.fee());
+    }
+
+    /** Paying again is left to the owner: anybody who kept a dropped transaction can submit it once more. */
+    private void requireStillFinal(Order order)
+            throws WalletException, NodeException, InterruptedException {
+        for (Order.Part part : order.parts()) {
+            // One output for each recipient, and the change.
+            int outputs = part.paid().size() + 1;
+            if (file.wallet().pending(part.txid()).isEmpty()
+                    && !outbox.isFinal(part.txid(), outputs)) {
+                throw new WalletException(
+                        WalletException.Reason.UNCONFIRMED,
+                        "the payment %s was final as %s, but this node does not confirm it: %s. Nothing was sent; see accepting-payments.md, After a rewind"
+                                .formatted(
+                                        order.id().orElse(""),
+                                        part.txid(),
+                                        node.isPruned()
+                                                ? "it has pruned old blocks, so ask a node that keeps all"
+                                                : "the node is behind, or a rewind has dropped the payment"));
+            }
+        }
     }
 
     private PaymentPlan plan(Order order, List<Coin> coins)

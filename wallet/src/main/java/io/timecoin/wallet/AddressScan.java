@@ -1,6 +1,7 @@
 package io.timecoin.wallet;
 
 import io.timecoin.node.chain.Address;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -16,14 +17,44 @@ public record AddressScan(WalletNode node, Consumer<String> progress) {
     /** Addresses in one question to the node. */
     private static final int BATCH = 1_000;
 
+    /** Addresses that a quick check looks ahead: the gap limit of BIP-44. */
+    private static final int QUICK_GAP = 20;
+
+    /**
+     * What a scan has found.
+     *
+     * @param count addresses up to the last one that was paid, and at least as many as the wallet has
+     * @param unused the addresses of the gap that follows them
+     */
+    record Result(int count, List<Address> unused) {}
+
     /**
      * The number of addresses up to the last one that was paid, and at least as many as the wallet has.
      *
      * @param gap unused addresses in a row after which the scan ends
      */
     public int count(Wallet wallet, int gap) throws NodeException, InterruptedException {
+        return scan(wallet, gap).count();
+    }
+
+    /**
+     * As {@link #count} with the full {@link #GAP}, but only if one of the next few addresses was paid. That shows a wallet which
+     * was put back from a copy, and costs any other one question.
+     *
+     * @param wanted addresses that are about to be handed out
+     */
+    public int countIfOutdated(Wallet wallet, int wanted)
+            throws NodeException, InterruptedException {
+        int quick = count(wallet, wanted + QUICK_GAP);
+        return quick == wallet.derived()
+                ? quick
+                : count(wallet.withDerived(quick), Math.max(GAP, wanted));
+    }
+
+    Result scan(Wallet wallet, int gap) throws NodeException, InterruptedException {
         int count = wallet.derived();
         int from = count;
+        List<Address> unused = new ArrayList<>();
         while (from < Math.min((long) count + gap, Wallet.MAX_ADDRESSES)) {
             int to =
                     (int)
@@ -32,12 +63,15 @@ public record AddressScan(WalletNode node, Consumer<String> progress) {
                                     Wallet.MAX_ADDRESSES);
             progress.accept("scanning addresses " + (from + 1) + " to " + to);
             List<Address> batch = wallet.addresses(from, to);
+            unused.addAll(batch);
             if (node.anyUsed(batch)) {
-                count = from + lastUsed(batch) + 1;
+                int used = from + lastUsed(batch) + 1;
+                unused.subList(0, used - count).clear();
+                count = used;
             }
             from = to;
         }
-        return count;
+        return new Result(count, List.copyOf(unused));
     }
 
     /** Whether a restore would still reach every address if the wallet had {@code count} of them. */

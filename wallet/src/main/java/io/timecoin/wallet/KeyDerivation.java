@@ -1,13 +1,18 @@
 package io.timecoin.wallet;
 
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.PublicKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
  * Derives the keys of a wallet from its seed (SLIP-0010 for Ed25519, where every step is hardened): key i of a wallet is
@@ -26,25 +31,60 @@ final class KeyDerivation {
 
     /** The Ed25519 seed of key {@code index} of a wallet. */
     static Bytes key(Bytes seed, NetworkType network, int index) {
+        return secret(child(account(seed, network), index));
+    }
+
+    /**
+     * The addresses of the keys from {@code from} up to, not including, {@code to}. A scan needs thousands, and Bouncy Castle
+     * computes a public key several times as fast as a signer is made.
+     */
+    static List<Address> addresses(Bytes seed, NetworkType network, int from, int to) {
+        byte[] account = account(seed, network);
+        return IntStream.range(from, to)
+                .parallel()
+                .mapToObj(index -> Address.of(publicKey(secret(child(account, index))), network))
+                .toList();
+    }
+
+    private static PublicKey publicKey(Bytes secret) {
+        byte[] key = new byte[Ed25519.PUBLIC_KEY_SIZE];
+        Ed25519.generatePublicKey(secret.toArray(), 0, key, 0);
+        return new PublicKey(Bytes.of(key));
+    }
+
+    /** The key at a path of hardened steps. */
+    static Bytes derive(Bytes seed, int... path) {
+        return secret(node(seed, path));
+    }
+
+    /** The parent of all keys of a wallet. */
+    private static byte[] account(Bytes seed, NetworkType network) {
         int coin =
                 switch (network) {
                     case MAINNET -> TIME;
                     case TESTNET -> TEST;
                 };
-        return derive(seed, PURPOSE, coin, 0, 0, index);
+        return node(seed, PURPOSE, coin, 0, 0);
     }
 
-    /** The key at a path of hardened steps. */
-    static Bytes derive(Bytes seed, int... path) {
+    private static byte[] node(Bytes seed, int... path) {
         byte[] node = hmac("ed25519 seed".getBytes(StandardCharsets.UTF_8), seed.toArray());
         for (int step : path) {
-            ByteBuffer data =
-                    ByteBuffer.allocate(1 + HALF + Integer.BYTES)
-                            .put((byte) 0)
-                            .put(node, 0, HALF)
-                            .putInt(step | HARDENED);
-            node = hmac(Arrays.copyOfRange(node, HALF, 2 * HALF), data.array());
+            node = child(node, step);
         }
+        return node;
+    }
+
+    private static byte[] child(byte[] node, int step) {
+        ByteBuffer data =
+                ByteBuffer.allocate(1 + HALF + Integer.BYTES)
+                        .put((byte) 0)
+                        .put(node, 0, HALF)
+                        .putInt(step | HARDENED);
+        return hmac(Arrays.copyOfRange(node, HALF, 2 * HALF), data.array());
+    }
+
+    private static Bytes secret(byte[] node) {
         return Bytes.of(Arrays.copyOf(node, HALF));
     }
 

@@ -47,7 +47,9 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         }
         Set<OutPoint> unspent = unspent(unknown);
         for (PendingSpend spend : unknown) {
-            byInputs(spend, unspent).ifPresent(outcome -> decided.put(spend.txid(), outcome));
+            byInputs(spend, unspent)
+                    .filter(outcome -> !(outcome instanceof SpendOutcome.Pending))
+                    .ifPresent(outcome -> decided.put(spend.txid(), outcome));
         }
         record(decided);
         return decided;
@@ -141,7 +143,31 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         };
     }
 
-    /** Decided by whoever has spent its inputs. This also works where the node has pruned the block. */
+    /**
+     * Whether the node says now that a transaction is final.
+     *
+     * @param outputs how many it has at most; on a pruned node, one that is still there proves it
+     */
+    boolean isFinal(Hash txid, int outputs) throws NodeException, InterruptedException {
+        WalletNode.Status status = node.status(txid);
+        if (status != WalletNode.Status.UNKNOWN || !node.isPruned()) {
+            return status == WalletNode.Status.FINAL;
+        }
+        for (int vout = 0; vout < outputs; vout++) {
+            if (node.hasOutput(new OutPoint(txid, vout))) {
+                // A transaction that has just reached the mempool has outputs too.
+                return node.status(txid) != WalletNode.Status.PENDING;
+            }
+        }
+        return false;
+    }
+
+    /** Whether every coin that a pending transaction spends is still there, so that it cannot have been paid. */
+    public boolean isUnspent(PendingSpend spend) throws NodeException, InterruptedException {
+        return unspent(List.of(spend)).containsAll(spend.transaction().spends());
+    }
+
+    /** What the coins of a transaction say about it; empty if all are unspent. */
     private Optional<SpendOutcome> byInputs(PendingSpend spend, Set<OutPoint> unspent)
             throws NodeException, InterruptedException {
         for (OutPoint input : spend.transaction().spends()) {
@@ -157,7 +183,17 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
                                                 + " has spent one of its coins"));
             }
         }
-        return Optional.empty();
+        if (unspent.containsAll(spend.transaction().spends())) {
+            return Optional.empty();
+        }
+        if (isFinal(spend.txid(), spend.transaction().outputs().size())) {
+            return Optional.of(new SpendOutcome.Final());
+        }
+        return Optional.of(
+                new SpendOutcome.Pending(
+                        node.isPruned()
+                                ? "unknown, because its coins are gone and this node has pruned old blocks; it may be paid, so ask a node that keeps all blocks"
+                                : "unknown, because this node does not have its coins; the node is behind, or the chain was rewound"));
     }
 
     /** The unspent outputs of those who signed: one question instead of one for each input. */

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -92,11 +91,7 @@ public record Wallet(
 
     /** The addresses of the recovery phrase from index {@code from} up to, not including, {@code to}. */
     public List<Address> addresses(int from, int to) {
-        Bytes seed = mnemonic.seed();
-        return IntStream.range(from, to)
-                .mapToObj(index ->
-                        OwnedKey.of(KeyDerivation.key(seed, network, index)).address(network))
-                .toList();
+        return KeyDerivation.addresses(mnemonic.seed(), network, from, to);
     }
 
     /** The outputs that pending spends use up. */

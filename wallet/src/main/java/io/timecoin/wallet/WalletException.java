@@ -17,7 +17,11 @@ public final class WalletException extends Exception {
         IN_USE,
         /** The words, the key, the address or the amount is not one. */
         BAD_INPUT,
-        INSUFFICIENT_FUNDS
+        INSUFFICIENT_FUNDS,
+        /** The node cannot confirm a payment or a cursor: it is behind or pruned, or a rewind has dropped it. */
+        UNCONFIRMED,
+        /** A cursor names a block that a rewind has dropped. */
+        DROPPED_BRANCH
     }
 
     /** @param message what is wrong and what to do */

@@ -61,4 +61,14 @@ public interface WalletNode {
 
     /** The final transaction that spends an output, if the node knows one. */
     Optional<Hash> finalSpender(OutPoint output) throws NodeException, InterruptedException;
+
+    /** Whether the node lacks old blocks, so that a transaction which it does not know may be final all the same. */
+    default boolean isPruned() throws NodeException, InterruptedException {
+        return false;
+    }
+
+    /** Whether the node knows an output. A pruned node knows those that are unspent. */
+    default boolean hasOutput(OutPoint output) throws NodeException, InterruptedException {
+        return false;
+    }
 }

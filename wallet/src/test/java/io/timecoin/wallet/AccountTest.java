@@ -92,6 +92,55 @@ class AccountTest {
     }
 
     @Test
+    void aPaymentThatARewindDroppedIsNeitherFinalNorPaidAgain() throws Exception {
+        node.mint(own, 100 * TIME);
+        account.send(account.quote(order("a", 5)), TIMEOUT);
+
+        node.rewind(1);
+
+        assertThatThrownBy(() -> account.quote(order("a", 5)))
+                .hasMessageContaining("a rewind has dropped");
+    }
+
+    @Test
+    void aPrunedNodeSettlesAPendingPaymentByItsOutputs() throws Exception {
+        node.mint(own, 100 * TIME);
+        account.send(account.quote(order("a", 5)), Duration.ZERO);
+        node.advance();
+        MemoryNode pruned = node.replica(3, 2);
+        Account later = new Account(file, pruned, pruned, _ -> {});
+
+        assertThat(later.outbox().settle().values()).containsExactly(new SpendOutcome.Final());
+        assertThat(later.quote(order("a", 5)).plan().drafts()).isEmpty();
+    }
+
+    @Test
+    void aPendingPaymentOfWhichAPrunedNodeHasNoTraceIsUnknownAndKept() throws Exception {
+        node.mint(own, 100 * TIME);
+        Account.Quote quote = account.quote(Order.sweep(Optional.of("a"), own));
+        account.send(quote, Duration.ZERO);
+        node.advance();
+        spendElsewhere(node.outputs(List.of(own)).getFirst().coin());
+        node.advance();
+        MemoryNode pruned = node.replica(4, 3);
+        Outbox outbox = new Outbox(file, pruned, pruned, _ -> {});
+
+        assertThat(outbox.settle()).isEmpty();
+        assertThat(outbox.deliver(file.wallet().pending(), Duration.ZERO, false).values())
+                .singleElement()
+                .asString()
+                .contains("Pending", "pruned");
+        assertThat(outbox.isUnspent(file.wallet().pending().getFirst())).isFalse();
+    }
+
+    @Test
+    void scannedAddressesAreThoseOfTheKeys() {
+        Wallet wallet = file.wallet().withDerived(50);
+
+        assertThat(wallet.addresses(0, 50)).containsExactlyElementsOf(wallet.keys().keySet());
+    }
+
+    @Test
     void aRivalThatAppearsAfterTheQuoteStopsTheSigning() throws Exception {
         Coin coin = node.mint(own, 100 * TIME);
         Account.Quote quote = account.quote(order("a", 5));

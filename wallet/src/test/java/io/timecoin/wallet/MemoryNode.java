@@ -6,6 +6,7 @@ import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TransactionVerdict;
@@ -19,6 +20,7 @@ import io.timecoin.node.masternode.MembershipRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -32,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A network in memory, under a virtual clock, that checks transactions by the real rules and fails as a test tells it. */
-final class MemoryNode implements WalletNode, Pace {
+final class MemoryNode implements WalletNode, ChainHistory, Pace {
     static final WalletCipher.Cost CHEAP = new WalletCipher.Cost(64, 1);
     static final char[] PASSPHRASE = "correct horse".toCharArray();
     static final long TIME = TxOutput.UNITS_PER_TIME;
@@ -57,7 +59,12 @@ final class MemoryNode implements WalletNode, Pace {
         private static final long serialVersionUID = 1L;
     }
 
+    /** Every final transaction and every minted coin has a block of its own. */
+    private record Block(Hash hash, Optional<Transaction> transaction, List<Utxo> outputs) {}
+
     private final TransactionRules rules;
+    private final List<Block> blocks =
+            new ArrayList<>(List.of(new Block(CHAIN, Optional.empty(), List.of())));
     private final Map<OutPoint, Utxo> unspent = new LinkedHashMap<>();
     private final Map<OutPoint, Hash> spentBy = new HashMap<>();
     private final Map<OutPoint, Hold> holds = new HashMap<>();
@@ -69,6 +76,8 @@ final class MemoryNode implements WalletNode, Pace {
     private boolean quorum = true;
     private Instant now = Instant.ofEpochSecond(1_800_000_000);
     private int minted;
+    private int built;
+    private int prunedBelow;
 
     MemoryNode(RuleSet inForce) {
         rules = new TransactionRules(NETWORK, CHAIN, AdmissionRule.FREE, new Ed25519(), inForce);
@@ -93,7 +102,7 @@ final class MemoryNode implements WalletNode, Pace {
 
     Coin mint(Address owner, long value) {
         OutPoint outpoint = new OutPoint(Hash.ZERO, minted++);
-        create(Utxo.of(outpoint, Spending.output(value, owner)));
+        build(Optional.empty(), List.of(Utxo.of(outpoint, Spending.output(value, owner))));
         return new Coin(outpoint, value, owner);
     }
 
@@ -126,13 +135,51 @@ final class MemoryNode implements WalletNode, Pace {
         }
     }
 
+    /** Drops the blocks above a height, and everything that is in no block. */
+    void rewind(int height) {
+        List<Block> kept = List.copyOf(blocks.subList(0, height + 1));
+        Stream.of(unspent, spentBy, holds, mempool, finals, received).forEach(Map::clear);
+        delayed.clear();
+        blocks.clear();
+        kept.forEach(this::append);
+    }
+
+    /** Another node, which has the blocks between two heights and no connection to a quorum. */
+    MemoryNode replica(int lowest, int height) {
+        MemoryNode replica = new MemoryNode(rules.inForce());
+        blocks.subList(1, height + 1).forEach(replica::append);
+        replica.prunedBelow = lowest;
+        replica.quorum = false;
+        replica.now = now;
+        return replica;
+    }
+
     private void makeFinal(Transaction transaction) {
-        finals.put(transaction.txid(), transaction);
-        for (OutPoint input : transaction.spends()) {
-            unspent.remove(input);
-            spentBy.put(input, transaction.txid());
-        }
-        Utxo.createdBy(transaction).forEach(this::create);
+        build(Optional.of(transaction), Utxo.createdBy(transaction));
+    }
+
+    private void build(Optional<Transaction> transaction, List<Utxo> outputs) {
+        append(new Block(Hash.fromHex("%064x".formatted(++built)), transaction, outputs));
+    }
+
+    private void append(Block block) {
+        blocks.add(block);
+        block.transaction()
+                .ifPresent(transaction -> {
+                    finals.put(transaction.txid(), transaction);
+                    for (OutPoint input : transaction.spends()) {
+                        unspent.remove(input);
+                        spentBy.put(input, transaction.txid());
+                    }
+                });
+        block.outputs().forEach(this::create);
+    }
+
+    private boolean isKept(Hash txid) {
+        return finals.containsKey(txid)
+                && blocks.subList(0, prunedBelow).stream()
+                        .flatMap(block -> block.transaction().stream())
+                        .noneMatch(transaction -> transaction.txid().equals(txid));
     }
 
     private void create(Utxo utxo) {
@@ -146,7 +193,7 @@ final class MemoryNode implements WalletNode, Pace {
 
     /** A submission that suffers no fault. */
     Optional<Refusal> accept(Transaction transaction) {
-        if (mempool.containsKey(transaction.txid()) || finals.containsKey(transaction.txid())) {
+        if (mempool.containsKey(transaction.txid()) || isKept(transaction.txid())) {
             return Optional.empty();
         }
         if (transaction.spends().stream()
@@ -205,7 +252,12 @@ final class MemoryNode implements WalletNode, Pace {
 
     @Override
     public boolean anyUsed(List<Address> addresses) {
-        return addresses.stream().anyMatch(received::containsKey);
+        return coins(addresses).findAny().isPresent()
+                || blocks.stream()
+                        .skip(prunedBelow)
+                        .flatMap(block -> block.outputs().stream())
+                        .map(MemoryNode::owner)
+                        .anyMatch(Set.copyOf(addresses)::contains);
     }
 
     @Override
@@ -226,12 +278,66 @@ final class MemoryNode implements WalletNode, Pace {
     @Override
     public Status status(Hash txid) throws NodeException {
         Status open = mempool.containsKey(txid) ? Status.PENDING : Status.UNKNOWN;
-        return call(faults.get(), () -> finals.containsKey(txid) ? Status.FINAL : open);
+        return call(faults.get(), () -> isKept(txid) ? Status.FINAL : open);
     }
 
     @Override
     public Optional<Hash> finalSpender(OutPoint output) throws NodeException {
-        return call(faults.get(), () -> Optional.ofNullable(spentBy.get(output)));
+        return call(
+                faults.get(), () -> Optional.ofNullable(spentBy.get(output)).filter(this::isKept));
+    }
+
+    @Override
+    public boolean isPruned() {
+        return prunedBelow > 0;
+    }
+
+    @Override
+    public boolean hasOutput(OutPoint output) {
+        return unspent.containsKey(output);
+    }
+
+    @Override
+    public long height() {
+        return blocks.size() - 1;
+    }
+
+    @Override
+    public Optional<Hash> blockHash(long height) {
+        return blocks.stream().skip(height).findFirst().map(Block::hash);
+    }
+
+    @Override
+    public Page received(Collection<Address> owners, Optional<DepositCursor> after)
+            throws NodeException {
+        long start = after.map(DepositCursor::height).orElse(0L);
+        if (start < prunedBelow) {
+            throw new NodeException("this node has pruned those blocks");
+        }
+        List<Received> found = new ArrayList<>();
+        for (long height = start + 1; height <= height(); height++) {
+            Block block = blocks.get((int) height);
+            List<Address> senders =
+                    block.transaction().stream()
+                            .flatMap(transaction -> transaction.inputs().stream())
+                            .map(input ->
+                                    Address.of(
+                                            SpendProof.parse(input.scriptSig()).orElseThrow().key(),
+                                            NETWORK))
+                            .toList();
+            for (Utxo utxo : block.outputs()) {
+                if (owners.contains(owner(utxo))) {
+                    Coin coin = new Coin(utxo.outpoint(), utxo.value(), owner(utxo));
+                    found.add(
+                            new Received(
+                                    new DepositCursor(height, 0, Optional.empty()),
+                                    coin,
+                                    senders,
+                                    false));
+                }
+            }
+        }
+        return new Page(found, new DepositCursor(Math.max(start, height()), 0, Optional.empty()));
     }
 
     @Override

@@ -37,6 +37,8 @@ final class Balance implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+            boolean synced = online.sync().check();
+            online.lookAhead(0);
             Holdings holdings = online.account().holdings();
             ObjectNode result =
                     JsonNodeFactory.instance
@@ -64,7 +66,7 @@ final class Balance implements Callable<Integer> {
                 result.set("unspendable", causes);
             }
             if (!output.isText()) {
-                result.put("complete", online.node().listsHeldCoins());
+                result.put("complete", synced && online.node().listsHeldCoins());
             }
             output.print(machine.terminal(), result);
             if (output.isText() && !online.node().listsHeldCoins()) {

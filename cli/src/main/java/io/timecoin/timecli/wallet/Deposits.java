@@ -4,14 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
-import io.timecoin.api.WalletCalls;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.node.chain.Address;
-import io.timecoin.node.chain.OutPoint;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.wallet.Coin;
+import io.timecoin.wallet.DepositCursor;
+import io.timecoin.wallet.DepositFeed;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -31,11 +32,13 @@ final class Deposits implements Callable<Integer> {
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
+    @Mixin private final GapOption gap = new GapOption();
 
     @Option(
             names = "--after",
             paramLabel = "CURSOR",
-            description = "Only what follows this cursor. Default: from the first block.")
+            description =
+                    "Only what follows this cursor; one that a rewind has dropped is refused. Default: from the first block.")
     private String after = "";
 
     @Option(
@@ -49,61 +52,68 @@ final class Deposits implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Optional<WalletCalls.Cursor> start = start();
+        Optional<DepositCursor> start = start();
         try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
-            Set<Address> own =
+            online.sync().await(NodeSync.DEFAULT_TIMEOUT);
+            DepositFeed feed = new DepositFeed(online.node());
+            DepositFeed.Page page =
                     watched
-                            ? Set.copyOf(online.wallet().book().watched())
-                            : online.wallet().keys().keySet();
-            if (own.isEmpty()) {
-                throw CommandException.badInput(
-                        "the wallet watches no address; add one with time-cli wallet watch");
-            }
-            WalletCalls.TransferPage page =
-                    new Transfers(online.client(), own, online.progress()).after(start);
-            ObjectNode json =
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("cursor", page.cursor().orElseThrow().toString());
-            ArrayNode list = json.putArray("deposits");
-            for (WalletCalls.Transfer transfer : page.transfers()) {
-                if (transfer.senders().stream().noneMatch(own::contains)) {
-                    transfer.received().forEach(received -> show(transfer, received, list));
-                }
-            }
-            if (!output.isText()) {
-                output.print(machine.terminal(), json);
+                            ? feed.ofAddresses(watchedAddresses(online), start)
+                            : feed.ofWallet(online.file(), online.scan(), gap.addresses(), start);
+            print(page);
+            for (Coin coin : page.collateral()) {
+                machine.terminal()
+                        .say(
+                                "%s is left out: its %s TIME for %s are the collateral of a masternode, and not spendable"
+                                        .formatted(
+                                                coin.outpoint(),
+                                                Amounts.text(coin.value()),
+                                                coin.owner()));
             }
         }
         return ExitCode.OK.number();
     }
 
-    private void show(
-            WalletCalls.Transfer transfer, WalletCalls.Received received, ArrayNode list) {
-        OutPoint outpoint = new OutPoint(transfer.txid(), received.vout());
-        if (output.isText()) {
-            machine.terminal()
-                    .print(
-                            "%s %s %s %s"
-                                    .formatted(
-                                            transfer.cursor(),
-                                            outpoint,
-                                            received.address(),
-                                            Amounts.text(received.units())));
-        } else {
-            list.addObject()
-                    .put("cursor", transfer.cursor().toString())
-                    .put("outpoint", outpoint.toString())
-                    .put("address", received.address().toString())
-                    .put("amount", Amounts.decimal(received.units()));
+    private static Set<Address> watchedAddresses(OnlineWallet online) {
+        Set<Address> addresses = Set.copyOf(online.wallet().book().watched());
+        if (addresses.isEmpty()) {
+            throw CommandException.badInput(
+                    "the wallet watches no address; add one with time-cli wallet watch");
         }
+        return addresses;
     }
 
-    private Optional<WalletCalls.Cursor> start() {
+    private void print(DepositFeed.Page page) {
+        if (output.isText()) {
+            page.deposits().stream().map(Deposits::line).forEach(machine.terminal()::print);
+            return;
+        }
+        ObjectNode json =
+                JsonNodeFactory.instance.objectNode().put("cursor", page.cursor().toString());
+        ArrayNode list = json.putArray("deposits");
+        for (DepositFeed.Deposit deposit : page.deposits()) {
+            list.addObject()
+                    .put("cursor", deposit.cursor().toString())
+                    .put("outpoint", deposit.coin().outpoint().toString())
+                    .put("address", deposit.coin().owner().toString())
+                    .put("amount", Amounts.decimal(deposit.coin().value()));
+        }
+        output.print(machine.terminal(), json);
+    }
+
+    private static String line(DepositFeed.Deposit deposit) {
+        Coin coin = deposit.coin();
+        return "%s %s %s %s"
+                .formatted(
+                        deposit.cursor(),
+                        coin.outpoint(),
+                        coin.owner(),
+                        Amounts.text(coin.value()));
+    }
+
+    private Optional<DepositCursor> start() {
         try {
-            return after.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(WalletCalls.Cursor.parse(after));
+            return after.isEmpty() ? Optional.empty() : Optional.of(DepositCursor.parse(after));
         } catch (IllegalArgumentException e) {
             throw CommandException.badInput("--after: " + e.getMessage());
         }

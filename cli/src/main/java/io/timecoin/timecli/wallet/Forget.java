@@ -1,14 +1,20 @@
 package io.timecoin.timecli.wallet;
 
+import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Typed;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.wallet.NodeException;
+import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletFile;
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Forgets a pending spend. */
@@ -18,10 +24,16 @@ import picocli.CommandLine.Parameters;
         description =
                 "Forgets a pending transaction, so that its coins and its --id can be used again. Only"
                         + " for one that no node can have: otherwise its coins may freeze, or it may be paid"
-                        + " twice.")
+                        + " twice. If a node answers, it must show that the coins are unspent.")
 final class Forget implements Callable<Integer> {
     private final Machine machine;
     @Mixin private final WalletOptions wallet = new WalletOptions();
+    @Mixin private final NodeOptions node = new NodeOptions();
+
+    @Option(
+            names = "--force",
+            description = "Does not ask a node whether the transaction may have been paid.")
+    private boolean force;
 
     @Parameters(paramLabel = "TXID", description = "The transaction ID.")
     private String txid = "";
@@ -34,11 +46,35 @@ final class Forget implements Callable<Integer> {
     public Integer call() throws Exception {
         Hash id = Typed.transactionId(txid);
         try (WalletFile file = wallet.open(machine)) {
-            if (file.wallet().pending(id).isEmpty()) {
-                throw CommandException.notFound("the wallet has no pending spend " + txid);
+            PendingSpend spend =
+                    file.wallet()
+                            .pending(id)
+                            .orElseThrow(() ->
+                                    CommandException.notFound(
+                                            "the wallet has no pending spend " + txid));
+            if (!force && mayBePaid(file, spend)) {
+                throw CommandException.failed(
+                        "the node does not have the coins of "
+                                + txid
+                                + ", so it may be paid, and a retry would pay twice. Settle it with time-cli wallet resend, on a node"
+                                + " that keeps all blocks; --force forgets it all the same");
             }
             file.update(content -> content.withoutFailed(id));
         }
         return ExitCode.OK.number();
+    }
+
+    private boolean mayBePaid(WalletFile file, PendingSpend spend)
+            throws IOException, InterruptedException {
+        try (OnlineWallet online = OnlineWallet.connect(machine, file, node)) {
+            online.sync().check();
+            return !online.outbox().isUnspent(spend);
+        } catch (RpcException | NodeException | CommandException e) {
+            machine.terminal()
+                    .say(
+                            "warning: not checked against the chain, so it may be paid: "
+                                    + e.getMessage());
+            return false;
+        }
     }
 }

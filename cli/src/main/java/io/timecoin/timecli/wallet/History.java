@@ -86,6 +86,8 @@ final class History implements Callable<Integer> {
         }
         TimeRange period = TimeRange.parse(from, to);
         try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+            online.sync().check();
+            online.lookAhead(0);
             Wallet content = online.wallet();
             Set<Address> own =
                     watched ? Set.copyOf(content.book().watched()) : content.keys().keySet();

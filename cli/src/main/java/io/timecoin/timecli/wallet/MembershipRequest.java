@@ -77,6 +77,7 @@ final class MembershipRequest {
     /** Shows the cost, signs, sends and waits. */
     int send(Machine machine, Decision decision) throws Exception {
         try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+            online.sync().await(spending.timeout());
             if (!spending.isDryRun()) {
                 online.settle();
             }

@@ -10,6 +10,7 @@ import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletFile;
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "new-address",
         mixinStandardHelpOptions = true,
-        description = "Hands out another address. The recovery phrase restores it.")
+        description =
+                "Hands out another address, which the recovery phrase restores. If a node answers, addresses that were paid before are skipped.")
 final class NewAddress implements Callable<Integer> {
     private final Machine machine;
     @Mixin private final WalletOptions wallet = new WalletOptions();
@@ -39,6 +41,11 @@ final class NewAddress implements Callable<Integer> {
                             + " unused addresses in a row; a restore then needs a wider --gap.")
     private boolean beyondGap;
 
+    @Option(
+            names = "--offline",
+            description = "Does not ask a node whether the addresses were paid before.")
+    private boolean offline;
+
     NewAddress(Machine machine) {
         this.machine = machine;
     }
@@ -46,12 +53,12 @@ final class NewAddress implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (WalletFile file = wallet.open(machine)) {
-            int before = file.wallet().derived();
-            if (count < 1 || count > Wallet.MAX_ADDRESSES - before) {
-                throw CommandException.badInput(
-                        "cannot add %d addresses: a wallet has at most %d, and this one has %d"
-                                .formatted(count, Wallet.MAX_ADDRESSES, before));
+            requireRoom(file.wallet());
+            if (!offline) {
+                skipUsed(file);
+                requireRoom(file.wallet());
             }
+            int before = file.wallet().derived();
             int after = before + count;
             if (!beyondGap && after > AddressScan.GAP + 1) {
                 requireWithinGap(file.wallet(), after);
@@ -66,6 +73,26 @@ final class NewAddress implements Callable<Integer> {
             }
         }
         return ExitCode.OK.number();
+    }
+
+    private void requireRoom(Wallet content) {
+        if (count < 1 || count > Wallet.MAX_ADDRESSES - content.derived()) {
+            throw CommandException.badInput(
+                    "cannot add %d addresses: a wallet has at most %d, and this one has %d"
+                            .formatted(count, Wallet.MAX_ADDRESSES, content.derived()));
+        }
+    }
+
+    private void skipUsed(WalletFile file) throws IOException, InterruptedException {
+        try (OnlineWallet online = OnlineWallet.connect(machine, file, node)) {
+            online.sync().check();
+            online.lookAhead(count);
+        } catch (RpcException | NodeException | CommandException e) {
+            machine.terminal()
+                    .say(
+                            "warning: not checked against the chain, so an old copy of a wallet may repeat an address: "
+                                    + e.getMessage());
+        }
     }
 
     private void requireWithinGap(Wallet content, int after)

@@ -6,6 +6,7 @@ import io.timecoin.cli.machine.Machine;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.wallet.Account;
+import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Outbox;
 import io.timecoin.wallet.Pace;
@@ -23,22 +24,29 @@ record OnlineWallet(
         WalletFile file,
         RpcClient client,
         RpcWalletNode node,
-        Consumer<String> progress)
+        Consumer<String> progress,
+        boolean ownsFile)
         implements AutoCloseable {
     /** Refuses a node of another network. */
     static OnlineWallet open(Machine machine, WalletOptions wallet, NodeOptions options)
             throws WalletException, IOException, RpcException, InterruptedException {
         WalletFile file = wallet.open(machine);
         try {
-            return connect(machine, file, options);
+            return connect(machine, file, options, true);
         } catch (RpcException | InterruptedException | RuntimeException e) {
             file.close();
             throw e;
         }
     }
 
-    /** For a wallet that is open already; closing the result closes it too. */
+    /** For a wallet that is open already, and stays open. */
     static OnlineWallet connect(Machine machine, WalletFile file, NodeOptions options)
+            throws RpcException, InterruptedException {
+        return connect(machine, file, options, false);
+    }
+
+    private static OnlineWallet connect(
+            Machine machine, WalletFile file, NodeOptions options, boolean ownsFile)
             throws RpcException, InterruptedException {
         RpcClient client = options.client(machine, file.wallet());
         try {
@@ -49,11 +57,36 @@ record OnlineWallet(
         }
         ProgressLines progress = new ProgressLines(machine);
         return new OnlineWallet(
-                machine, file, client, new RpcWalletNode(client, progress), progress);
+                machine, file, client, new RpcWalletNode(client, progress), progress, ownsFile);
     }
 
     Wallet wallet() {
         return file.wallet();
+    }
+
+    NodeSync sync() {
+        return new NodeSync(machine, client);
+    }
+
+    AddressScan scan() {
+        return new AddressScan(node, progress);
+    }
+
+    /**
+     * Adds the paid addresses that a wallet lacks after it was put back from a copy.
+     *
+     * @param wanted addresses that are about to be handed out
+     */
+    void lookAhead(int wanted) throws NodeException, InterruptedException, IOException {
+        int before = wallet().derived();
+        int count = scan().countIfOutdated(wallet(), wanted);
+        if (count > before) {
+            file.update(content -> content.withDerived(count));
+            machine.terminal()
+                    .say(
+                            "added %d addresses that another copy of this wallet has handed out"
+                                    .formatted(count - before));
+        }
     }
 
     /** Derives every key, so a command calls this once. */
@@ -84,6 +117,8 @@ record OnlineWallet(
     @Override
     public void close() throws IOException {
         client.close();
-        file.close();
+        if (ownsFile) {
+            file.close();
+        }
     }
 }

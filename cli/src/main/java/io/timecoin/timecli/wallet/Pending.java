@@ -14,6 +14,7 @@ import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletFile;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -70,6 +71,7 @@ final class Pending implements Callable<Integer> {
             return;
         }
         try (OnlineWallet online = OnlineWallet.connect(machine, file, node)) {
+            online.sync().await(Duration.ZERO);
             online.settle();
         } catch (RpcException | NodeException | CommandException e) {
             machine.terminal().say("what is final by now may be among it: " + e.getMessage());

@@ -3,7 +3,6 @@ package io.timecoin.timecli.wallet;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.machine.Machine;
 import io.timecoin.timecli.option.NodeOptions;
-import io.timecoin.wallet.AddressScan;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,10 +26,9 @@ final class Rescan implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+            online.sync().require();
             int before = online.wallet().derived();
-            int count =
-                    new AddressScan(online.node(), online.progress())
-                            .count(online.wallet(), gap.addresses());
+            int count = online.scan().count(online.wallet(), gap.addresses());
             online.file().update(content -> content.withDerived(count));
             machine.terminal().say((count - before) + " more addresses found");
         }

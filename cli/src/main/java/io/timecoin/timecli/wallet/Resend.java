@@ -38,6 +38,7 @@ final class Resend implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+            online.sync().await(Duration.ofSeconds(timeoutSeconds));
             Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(online.outbox().settle());
             outcomes.putAll(
                     online.outbox()

@@ -38,11 +38,17 @@ final class Restore implements Callable<Integer> {
         Mnemonic mnemonic = Mnemonic.parse(words());
         try (RpcClient client = node.client(machine)) {
             NetworkIdentity network = NetworkIdentity.of(client);
+            new NodeSync(machine, client).require();
             ProgressLines progress = new ProgressLines(machine);
             Wallet first = Wallet.create(network.type(), network.chainId(), mnemonic);
-            int used =
-                    new AddressScan(new RpcWalletNode(client, progress), progress)
-                            .count(first, gap.addresses());
+            RpcWalletNode chain = new RpcWalletNode(client, progress);
+            int used = new AddressScan(chain, progress).count(first, gap.addresses());
+            if (chain.isPruned()) {
+                machine.terminal()
+                        .say(
+                                "warning: this node has pruned old blocks, so addresses that were emptied count as unused;"
+                                        + " run wallet rescan with a node that keeps all blocks before you hand out new ones");
+            }
             NewWallet.store(machine, wallet, network, first.withDerived(used)).close();
             machine.terminal().say(used + " addresses found");
         }

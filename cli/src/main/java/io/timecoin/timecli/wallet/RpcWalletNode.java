@@ -1,5 +1,6 @@
 package io.timecoin.timecli.wallet;
 
+import io.timecoin.api.Call;
 import io.timecoin.api.Calls;
 import io.timecoin.api.Results;
 import io.timecoin.api.RpcClient;
@@ -11,7 +12,9 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.wallet.ChainHistory;
 import io.timecoin.wallet.Coin;
+import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.WalletNode;
 import java.util.ArrayList;
@@ -20,9 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** A node's JSON-RPC as a wallet needs it. With a node of release 1.0.0 it falls back on the methods of that release. */
-final class RpcWalletNode implements WalletNode {
+final class RpcWalletNode implements WalletNode, ChainHistory {
     private final RpcClient client;
     private final Consumer<String> progress;
     private boolean listsHeldCoins = true;
@@ -171,6 +175,67 @@ final class RpcWalletNode implements WalletNode {
     public Optional<Hash> finalSpender(OutPoint output) throws NodeException, InterruptedException {
         return ask(() -> client.find(Calls.outputState(output)))
                 .flatMap(Results.OutputState::finalSpender);
+    }
+
+    @Override
+    public boolean isPruned() throws NodeException, InterruptedException {
+        return findIfServed(Calls.isPruned()).orElse(false);
+    }
+
+    @Override
+    public boolean hasOutput(OutPoint output) throws NodeException, InterruptedException {
+        return ask(() -> client.find(Calls.outputState(output))).isPresent();
+    }
+
+    @Override
+    public long height() throws NodeException, InterruptedException {
+        return ask(() -> client.call(Calls.blockCount()));
+    }
+
+    @Override
+    public Optional<Hash> blockHash(long height) throws NodeException, InterruptedException {
+        return findIfServed(Calls.blockHash(height));
+    }
+
+    @Override
+    public Page received(Collection<Address> owners, Optional<DepositCursor> after)
+            throws NodeException, InterruptedException {
+        Optional<WalletCalls.Cursor> start =
+                after.map(cursor -> new WalletCalls.Cursor(cursor.height(), cursor.position()));
+        WalletCalls.TransferPage page =
+                ask(() -> new Transfers(client, owners, progress).after(start));
+        return new Page(
+                page.transfers().stream().flatMap(RpcWalletNode::received).toList(),
+                cursor(page.cursor().orElseThrow()));
+    }
+
+    private static Stream<Received> received(WalletCalls.Transfer transfer) {
+        return transfer.received().stream()
+                .map(output ->
+                        new Received(
+                                cursor(transfer.cursor()),
+                                new Coin(
+                                        new OutPoint(transfer.txid(), output.vout()),
+                                        output.units(),
+                                        output.address()),
+                                transfer.senders(),
+                                output.masternode().isPresent()));
+    }
+
+    private static DepositCursor cursor(WalletCalls.Cursor place) {
+        return new DepositCursor(place.height(), place.position(), Optional.empty());
+    }
+
+    /** Also empty where {@code rpc.methods} leaves the method out. */
+    private <T> Optional<T> findIfServed(Call<T> call) throws NodeException, InterruptedException {
+        try {
+            return client.find(call);
+        } catch (RpcException e) {
+            if (e.isUnknownMethod()) {
+                return Optional.empty();
+            }
+            throw failure(e);
+        }
     }
 
     private static <T> T ask(Question<T> question) throws NodeException, InterruptedException {

@@ -83,6 +83,7 @@ public final class Send implements Callable<Integer> {
     public Integer call() throws Exception {
         Order request = request();
         try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+            online.sync().await(spending.timeout());
             Account account = online.account();
             boolean repeated = id.flatMap(online.wallet()::order).isPresent();
             List<Hash> equal = repeated ? List.of() : account.pendingLike(request);

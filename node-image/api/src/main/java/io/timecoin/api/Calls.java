@@ -40,6 +40,17 @@ public final class Calls {
         return new Call<>("getblockcount", List.of(), Results::number);
     }
 
+    /** Whether the node lacks old blocks. */
+    public static Call<Boolean> isPruned() {
+        return new Call<>(
+                "getblockchaininfo", List.of(), json -> json.path("pruned").booleanValue());
+    }
+
+    /** A node knows this also of the blocks that it has pruned. */
+    public static Call<Hash> blockHash(long height) {
+        return new Call<>("getblockhash", List.of(height), Results::hash);
+    }
+
     public static Call<BlockSummary> block(long height) {
         return new Call<>("getblock", List.of(height), BlockSummary::of);
     }

@@ -78,13 +78,23 @@ public final class WalletCalls {
         }
     }
 
-    /** An output to one of the addresses asked for. */
-    public record Received(Address address, int vout, long units) {
+    /**
+     * An output to one of the addresses asked for.
+     *
+     * @param masternode whose collateral it is; such an output is not spendable while the masternode is registered
+     */
+    public record Received(Address address, int vout, long units, Optional<Member> masternode) {
+        /** An ordinary output. */
+        public Received(Address address, int vout, long units) {
+            this(address, vout, units, Optional.empty());
+        }
+
         static Received of(JsonNode json) {
             return new Received(
                     WalletCalls.address(json.path("address")),
                     (int) Results.number(json.path("vout")),
-                    Results.units(json.path("amount")));
+                    Results.units(json.path("amount")),
+                    field(json, "masternode").map(WalletCalls::member));
         }
     }
 

@@ -1,0 +1,121 @@
+package io.timecoin.timecli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.timecoin.wallet.WalletFile;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Deposits and new addresses of a wallet that was put back from a copy, and cursors after a rewind. */
+class DepositsTest {
+    private static final String TXID = "ab".repeat(32);
+    private static final String BLOCK = "07".repeat(32);
+
+    private final WalletShell shell;
+    private final String customer;
+    private String receivedAs = "";
+
+    DepositsTest(@TempDir Path folder) throws Exception {
+        shell = new WalletShell(folder);
+        customer = address(3);
+        shell.node().answer("getblockcount", "7");
+        shell.node().answer("getblockhash", '"' + BLOCK + '"');
+        shell.node().answerWith("listtransfers", this::transfers);
+    }
+
+    @AfterEach
+    void close() {
+        shell.close();
+    }
+
+    @Test
+    void aDepositToAnAddressThatAnotherCopyHandedOutIsListed() {
+        assertThat(deposits()).isZero();
+
+        assertThat(shell.out().lines())
+                .containsExactly("7:1:%s %s:0 %s 70".formatted(BLOCK, TXID, customer));
+    }
+
+    @Test
+    void anAddressThatWasPaidIsNotHandedOutAgain() throws Exception {
+        assertThat(shell.run("wallet", "new-address")).isZero();
+
+        assertThat(shell.out().strip()).isEqualTo(address(4));
+    }
+
+    @Test
+    void withoutANodeAnAddressIsHandedOutWithAWarning() throws Exception {
+        shell.node().close();
+
+        assertThat(shell.run("wallet", "new-address")).isZero();
+
+        assertThat(shell.out().strip()).isEqualTo(address(1));
+        assertThat(shell.err()).contains("not checked against the chain");
+    }
+
+    @Test
+    void aCursorOfADroppedBlockIsRefused() {
+        assertThat(deposits("--after", "7:1:" + BLOCK)).isZero();
+        assertThat(deposits("--after", "7:1:" + "08".repeat(32))).isEqualTo(1);
+
+        assertThat(shell.out()).isEmpty();
+        assertThat(shell.err()).contains("the chain was rewound", "reconcile");
+    }
+
+    @Test
+    void aCursorAboveTheNodesHeadIsRefused() {
+        shell.node().refuse("getblockhash[9]", StubNode.NOT_FOUND);
+
+        assertThat(deposits("--after", "9:0:" + BLOCK)).isEqualTo(3);
+
+        assertThat(shell.err()).contains("the cursor is at block 9, and this node at 7");
+    }
+
+    @Test
+    void aCursorWithoutAHashIsAccepted() {
+        assertThat(deposits("--after", "3:0", "-o", "json")).isZero();
+
+        assertThat(shell.out()).contains("7:1:" + BLOCK, TXID);
+    }
+
+    @Test
+    void collateralIsNoDeposit() {
+        receivedAs =
+                ",\"masternode\":{\"public_key\":\"%064x\",\"name\":\"theirs\",\"tier\":\"Bronze\",\"reward_address\":\"%s\"}"
+                        .formatted(1, customer);
+
+        assertThat(deposits()).isZero();
+
+        assertThat(shell.out()).isEmpty();
+        assertThat(shell.err()).contains(TXID + ":0 is left out", "collateral");
+    }
+
+    private int deposits(String... options) {
+        return shell.run(
+                Stream.concat(Stream.of("wallet", "deposits", "--gap", "20"), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private String address(int index) throws Exception {
+        try (WalletFile file = shell.open()) {
+            return file.wallet().addresses(index, index + 1).getFirst().toString();
+        }
+    }
+
+    private String transfers(JsonNode parameters) {
+        boolean isAsked =
+                parameters.path(0).toString().contains(customer)
+                        && !parameters.path(1).asText().equals("7:1");
+        String transfer =
+                """
+                {"cursor":"7:1","txid":"%s","received":[{"address":"%s","vout":0,"amount":70%s}]}
+                """
+                        .formatted(TXID, customer, receivedAs);
+        return "{\"transfers\":[%s],\"cursor\":\"7:1\",\"complete_from\":0}"
+                .formatted(isAsked ? transfer : "");
+    }
+}

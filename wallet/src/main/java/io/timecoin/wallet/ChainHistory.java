@@ -1,0 +1,43 @@
+package io.timecoin.wallet;
+
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.crypto.Hash;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** What a {@link DepositFeed} reads from a node. Its cursors name no block. */
+public interface ChainHistory {
+    /**
+     * An output of a transaction in a block.
+     *
+     * @param senders the owners of the transaction's inputs
+     * @param collateral whether the output registers a masternode
+     */
+    record Received(DepositCursor cursor, Coin coin, List<Address> senders, boolean collateral) {
+        public Received {
+            senders = List.copyOf(senders);
+        }
+    }
+
+    /** @param end how far the node has looked */
+    record Page(List<Received> received, DepositCursor end) {
+        public Page {
+            received = List.copyOf(received);
+        }
+    }
+
+    /** The height of the newest block. */
+    long height() throws NodeException, InterruptedException;
+
+    /** The hash of a block; empty if the node does not have it, or does not serve hashes. */
+    Optional<Hash> blockHash(long height) throws NodeException, InterruptedException;
+
+    /**
+     * Everything that these addresses received after a cursor, oldest first.
+     *
+     * @throws NodeException also if the node has pruned blocks after the cursor
+     */
+    Page received(Collection<Address> owners, Optional<DepositCursor> after)
+            throws NodeException, InterruptedException;
+}
