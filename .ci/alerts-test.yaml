@@ -205,6 +205,43 @@ tests:
             exp_annotations:
               summary: Events wait more than a second for a masternode's event loop
               action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
+  - name: a wrong clock and a chain that is ahead of all clocks are reported
+    interval: 1m
+    input_series:
+      - {series: 'time_node_clock_offset_seconds{pod="ahead"}', values: -600x10}
+      - {series: 'time_node_clock_offset_seconds{pod="right"}', values: 1x10}
+      - {series: 'time_node_chain_ahead_seconds{namespace="chain", job="waiting", pod="gold-0"}', values: 600-60x10}
+      - {series: 'time_node_chain_ahead_seconds{namespace="chain", job="running", pod="late"}', values: 600x10}
+      - {series: 'time_node_chain_ahead_seconds{namespace="chain", job="running", pod="right"}', values: 0x10}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: TimeClockSkew
+        exp_alerts:
+          - exp_labels: {severity: warning, pod: ahead}
+            exp_annotations:
+              summary: A node's clock differs from those of its peers
+              action: Check the NTP client on its host, and on theirs.
+      - eval_time: 6m
+        alertname: TimeChainAheadOfClock
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: chain, job: waiting}
+            exp_annotations:
+              summary: The newest block has a slot in the future
+              action: Clocks were ahead. Blocks resume when time_node_chain_ahead_seconds reaches 0; payments become final meanwhile.
+  - name: a certificate that expires soon is reported, and a node without TLS is not
+    interval: 1m
+    input_series:
+      - {series: 'time_node_rpc_certificate_expiry_timestamp_seconds{namespace="chain", job="soon"}', values: 86400x20}
+      - {series: 'time_node_rpc_certificate_expiry_timestamp_seconds{namespace="chain", job="later"}', values: 2592000x20}
+      - {series: 'time_node_rpc_certificate_expiry_timestamp_seconds{namespace="chain", job="plain"}', values: 0x20}
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: TimeCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: chain, job: soon}
+            exp_annotations:
+              summary: The TLS certificate of the RPC port expires within a week, or has expired
+              action: Renew it. If the new one is in place, the log of the node says why it was refused.
   - name: an overdue backup is reported, and a first one that is still to come is not
     interval: 1m
     input_series:

@@ -68,6 +68,29 @@ spec:
           annotations:
             summary: Events wait more than a second for a masternode's event loop
             action: Give it more CPU, or a faster disk if time_node_store_write_seconds is high.
+        - alert: TimeClockSkew
+          # Peers tell their time in whole seconds.
+          expr: abs(time_node_clock_offset_seconds) > 2
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: A node's clock differs from those of its peers
+            action: Check the NTP client on its host, and on theirs.
+        - alert: TimeChainAheadOfClock
+          expr: min by (namespace, job) (time_node_chain_ahead_seconds) > 10
+          for: 2m
+          labels: {severity: warning}
+          annotations:
+            summary: The newest block has a slot in the future
+            action: Clocks were ahead. Blocks resume when time_node_chain_ahead_seconds reaches 0; payments become final meanwhile.
+        - alert: TimeCertificateExpiring
+          # cert-manager renews a certificate of 90 days with 30 days left.
+          expr: min by (namespace, job) (time_node_rpc_certificate_expiry_timestamp_seconds > 0) - time() < 7 * 86400
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: The TLS certificate of the RPC port expires within a week, or has expired
+            action: Renew it. If the new one is in place, the log of the node says why it was refused.
     - name: time-operator
       rules:
         - alert: TimeAllMasternodesDown

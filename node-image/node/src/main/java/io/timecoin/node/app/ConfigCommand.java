@@ -34,6 +34,9 @@ final class ConfigCommand {
                                     config.genesisHash().orElseThrow()
                                             + ", which it will ask its peers for");
             SetupFiles files = SetupFiles.read(config);
+            if (!files.rpcCredentials().problems().isEmpty()) {
+                throw new BadConfiguration(files.rpcCredentials().problems());
+            }
             spec.commandLine()
                     .getOut()
                     .println(

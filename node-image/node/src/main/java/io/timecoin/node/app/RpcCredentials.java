@@ -10,12 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,22 +32,36 @@ final class RpcCredentials {
     private volatile List<BearerToken> tokens = List.of();
     private volatile Optional<ServerCertificate> certificate = Optional.empty();
 
-    /** What was read and logged last: only a change is parsed, and a problem is logged once. */
-    private Map<Path, String> tokenTexts = Map.of();
-
+    /** The files of the certificate in use, so that only a change is parsed. */
     private List<String> certificateTexts = List.of();
+
+    /** What was logged last, so that only a change is logged. */
     private List<String> problems = List.of();
 
     private RpcCredentials(NodeConfig.Rpc config) {
         this.config = config;
     }
 
-    /** @throws BadConfiguration if the folder of tokens cannot be read, or the certificate cannot be used */
+    /**
+     * Reads the files for the first time. A bad token or an expired certificate is only one of the {@link #problems}: all nodes
+     * of a network read the same Secrets, and must not stop for them.
+     *
+     * @throws BadConfiguration if the certificate cannot be read
+     */
     static RpcCredentials read(NodeConfig.Rpc config) throws BadConfiguration {
         RpcCredentials credentials = new RpcCredentials(config);
-        credentials.loadTokens();
-        credentials.loadCertificate();
+        credentials.loadCertificate(Instant.now());
+        credentials.reload();
         return credentials;
+    }
+
+    /** What was wrong with the files at the last reload. */
+    synchronized List<String> problems() {
+        return problems;
+    }
+
+    Optional<Instant> certificateExpiry() {
+        return certificate.map(ServerCertificate::expiry);
     }
 
     ClientAccess clients() {
@@ -76,45 +88,53 @@ final class RpcCredentials {
         }
     }
 
-    /** Reads the files again. What cannot be used, such as a certificate that is half renewed, changes nothing. */
+    /** Reads the files again. A certificate that cannot be used, such as one that is half renewed, changes nothing. */
     synchronized void reload() {
+        Instant now = Instant.now();
         List<String> found = new ArrayList<>();
+        config.clientTokenDir().ifPresent(folder -> loadTokens(folder, found));
         try {
-            loadTokens();
-        } catch (BadConfiguration e) {
-            found.add("the previous client tokens stay in use: " + e.getMessage());
-        }
-        try {
-            loadCertificate();
+            loadCertificate(now);
         } catch (BadConfiguration e) {
             found.add("the previous TLS certificate stays in use: " + e.getMessage());
         }
+        certificate
+                .flatMap(inUse -> inUse.problemAt(now))
+                .ifPresent(problem ->
+                        found.add(
+                                config.tls().orElseThrow().certFile()
+                                        + ": "
+                                        + problem
+                                        + ", so clients refuse TLS"));
         found.stream().filter(problem -> !problems.contains(problem)).forEach(LOG::warn);
-        problems = found;
+        problems = List.copyOf(found);
     }
 
-    private void loadTokens() throws BadConfiguration {
-        SortedMap<Path, String> texts = new TreeMap<>();
-        if (config.clientTokenDir().isPresent()) {
-            for (Path file : files(config.clientTokenDir().get())) {
-                texts.put(file, text(file).strip());
+    /** Only a token that can be read now is valid, so a revocation takes effect whatever else is wrong. */
+    private void loadTokens(Path folder, List<String> found) {
+        List<BearerToken> valid = new ArrayList<>();
+        try {
+            for (Path file : files(folder)) {
+                token(file, found).ifPresent(valid::add);
             }
+        } catch (BadConfiguration e) {
+            found.add("no client token is accepted: " + e.getMessage());
         }
-        if (!texts.equals(tokenTexts)) {
-            tokens = texts.entrySet().stream().flatMap(file -> token(file).stream()).toList();
-            tokenTexts = texts;
+        if (!valid.equals(tokens)) {
+            tokens = List.copyOf(valid);
             LOG.atInfo().addKeyValue("tokens", tokens.size()).log("client tokens loaded");
         }
     }
 
-    /** A bad token is skipped: all nodes of a network read the same Secret, and a typo must not stop them. */
-    private static Optional<BearerToken> token(Map.Entry<Path, String> file) {
+    private static Optional<BearerToken> token(Path file, List<String> found) {
         try {
-            return Optional.of(new BearerToken(file.getValue()));
+            return Optional.of(new BearerToken(text(file).strip()));
+        } catch (BadConfiguration e) {
+            found.add("a client token is ignored: " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            LOG.warn("{} is ignored: {}", file.getKey(), e.getMessage());
-            return Optional.empty();
+            found.add("a client token is ignored: " + file + ": " + e.getMessage());
         }
+        return Optional.empty();
     }
 
     /** Without hidden ones, which is how Kubernetes keeps the versions of a mounted Secret. */
@@ -122,6 +142,7 @@ final class RpcCredentials {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry -> !entry.getFileName().toString().startsWith("."))
                     .filter(Files::isRegularFile)
+                    .sorted()
                     .toList();
         } catch (IOException e) {
             throw new BadConfiguration(folder + ": cannot be listed: " + FileErrors.describe(e));
@@ -130,7 +151,7 @@ final class RpcCredentials {
         }
     }
 
-    private void loadCertificate() throws BadConfiguration {
+    private void loadCertificate(Instant now) throws BadConfiguration {
         if (config.tls().isEmpty()) {
             return;
         }
@@ -141,6 +162,11 @@ final class RpcCredentials {
         }
         try {
             ServerCertificate loaded = ServerCertificate.parse(texts.getFirst(), texts.getLast());
+            Optional<String> problem = loaded.problemAt(now);
+            if (problem.isPresent()
+                    && certificate.filter(inUse -> inUse.problemAt(now).isEmpty()).isPresent()) {
+                throw new BadConfiguration(files.certFile() + ": " + problem.get());
+            }
             certificate = Optional.of(loaded);
             certificateTexts = texts;
             LOG.atInfo().addKeyValue("expires", loaded.expiry()).log("TLS certificate loaded");

@@ -50,6 +50,7 @@ public final class NodeMetrics {
     private final PeerMetrics peers;
     private final TransactionMetrics transactions;
     private final MasternodeMetrics masternodes;
+    private final ClockMetrics clocks;
     private final AtomicLong height;
     private final AtomicLong lastBlock;
     private final Counter committed;
@@ -84,6 +85,7 @@ public final class NodeMetrics {
         peers = new PeerMetrics(meters);
         transactions = new TransactionMetrics(meters);
         masternodes = new MasternodeMetrics(meters);
+        clocks = new ClockMetrics(meters, clock);
         height = meters.figure("height", "Height of the newest block");
         lastBlock =
                 meters.figure(
@@ -170,9 +172,10 @@ public final class NodeMetrics {
         missedSlots.accumulateAndGet(count, Math::max);
     }
 
-    /** Shows what the node knows of the masternodes. */
+    /** Shows what the node knows of the masternodes and their clocks. */
     public void show(NodeStatus status) {
         masternodes.show(status);
+        clocks.show(status);
     }
 
     /** Shows how much is in no block yet. */

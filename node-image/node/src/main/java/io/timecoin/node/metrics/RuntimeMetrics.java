@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Timer;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -68,6 +69,15 @@ public final class RuntimeMetrics {
                 "seconds",
                 () -> (double) delay.get().toMillis() / Duration.ofSeconds(1).toMillis());
         meters.watch("inbox", "Events queued for the event loop", "events", depth::getAsInt);
+    }
+
+    /** Shows when the certificate of the RPC port expires; other threads ask the supplier. */
+    public void watchCertificate(Supplier<Optional<Instant>> expiry) {
+        meters.watch(
+                "rpc.certificate.expiry.timestamp",
+                "Unix time at which the TLS certificate of the RPC port expires; 0 without TLS",
+                "seconds",
+                () -> expiry.get().map(Instant::getEpochSecond).orElse(0L));
     }
 
     /** Shows the size of the data directory. */

@@ -9,7 +9,10 @@ import io.timecoin.api.OpenRpc;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.api.RpcSocket;
+import io.timecoin.node.rpc.http.BearerToken;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,6 +122,67 @@ class RpcCredentialsTest {
         credentials.reload();
 
         assertThat(credentials.certificate()).containsSame(before);
+    }
+
+    @Test
+    void anExpiredCertificateDoesNotReplaceAValidOne() throws Exception {
+        install("pkcs1", "pkcs1");
+        RpcCredentials credentials = node.setup(withTls()).rpcCredentials();
+        var before = credentials.certificate().orElseThrow();
+
+        install("expired", "expired");
+        credentials.reload();
+
+        assertThat(credentials.certificate()).containsSame(before);
+        assertThat(credentials.problems()).singleElement().asString().contains("expired at 2020");
+    }
+
+    @Test
+    void anExpiredCertificateFailsTheCheckAndStopsNoNode() throws Exception {
+        install("expired", "expired");
+        StringWriter said = new StringWriter();
+
+        int code =
+                Main.commandLine()
+                        .setErr(new PrintWriter(said, true))
+                        .execute(
+                                "config",
+                                "check",
+                                "--config",
+                                node.configFile().toString(),
+                                "--set",
+                                "rpc.tls.certFile=" + certFile,
+                                "--set",
+                                "rpc.tls.keyFile=" + keyFile);
+        node.start(withTls());
+
+        assertThat(code).isEqualTo(NodeExitCode.BAD_CONFIGURATION);
+        assertThat(said.toString()).contains("expired at 2020");
+        assertThat(node.get("/metrics"))
+                .containsPattern("certificate_expiry_timestamp_seconds.* 1\\.58\\d+E9");
+    }
+
+    @Test
+    void aRevocationTakesEffectWhateverElseIsWrong() throws Exception {
+        Files.write(tokens.resolve("raw"), new byte[] {(byte) 0xc3, 0x28, 0, 0, 0, (byte) 0xff});
+        Files.write(tokens.resolve("large"), new byte[100_000]);
+        Map<String, String> settings = Map.of("rpc.clientTokenDir", tokens.toString());
+        RpcCredentials credentials = node.setup(settings).rpcCredentials();
+        assertThat(credentials.clients().tokens().get()).containsExactly(new BearerToken(TOKEN));
+
+        Files.delete(tokens.resolve("token"));
+        Files.writeString(tokens.resolve("next"), NEXT_TOKEN);
+        credentials.reload();
+        assertThat(credentials.clients().tokens().get())
+                .containsExactly(new BearerToken(NEXT_TOKEN));
+
+        Files.move(tokens, tokens.resolveSibling("gone"));
+        credentials.reload();
+        assertThat(credentials.clients().tokens().get()).isEmpty();
+        assertThat(node.setup(settings).rpcCredentials().problems())
+                .singleElement()
+                .asString()
+                .contains("cannot be listed");
     }
 
     @ParameterizedTest

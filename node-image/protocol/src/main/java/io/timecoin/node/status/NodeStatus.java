@@ -174,6 +174,14 @@ public record NodeStatus(
         /** How the reason of a halted node begins; release 1.0.0 reports a halt in no other way. */
         public static final String HALTED = "has stopped to sign: ";
 
+        /** Part of the reason of a node whose blocks a rewind or a recovery has dropped. */
+        public static final String CONFLICT = "its chain conflicts with";
+
+        /** Whether the node follows a branch that its network has dropped. */
+        public boolean conflicts() {
+            return !ready && reason.contains(CONFLICT);
+        }
+
         private Optional<String> haltReason() {
             return reason.startsWith(HALTED)
                     ? Optional.of(reason.substring(HALTED.length()))
@@ -257,6 +265,9 @@ public record NodeStatus(
             List<RecentBlock> recent) {
         /** Blocks shown, enough for any two live nodes to have one in common. */
         public static final int RECENT = 16;
+
+        /** How far the head's slot may lie in the future before the chain is reported as ahead of the clock. */
+        public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
 
         static final Chain EMPTY = new Chain("", 0, "", Optional.empty(), 0, List.of());
 

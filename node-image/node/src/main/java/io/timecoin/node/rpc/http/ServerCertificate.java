@@ -17,6 +17,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /** A certificate chain with its private key, ready to serve TLS 1.2 and 1.3. */
@@ -25,10 +26,12 @@ public final class ServerCertificate {
     private static final int CACHED_SESSIONS = 256;
 
     private final SslContext context;
+    private final Instant validFrom;
     private final Instant expiry;
 
-    private ServerCertificate(SslContext context, Instant expiry) {
+    private ServerCertificate(SslContext context, Instant validFrom, Instant expiry) {
         this.context = context;
+        this.validFrom = validFrom;
         this.expiry = expiry;
     }
 
@@ -54,7 +57,8 @@ public final class ServerCertificate {
                             .protocols("TLSv1.3", "TLSv1.2")
                             .sessionCacheSize(CACHED_SESSIONS)
                             .build();
-            return new ServerCertificate(context, own.getNotAfter().toInstant());
+            return new ServerCertificate(
+                    context, own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
         } catch (GeneralSecurityException | SSLException e) {
             throw new IllegalArgumentException(
                     "the private key cannot be used with the certificate: " + e.getMessage(), e);
@@ -102,6 +106,16 @@ public final class ServerCertificate {
     /** When the server's own certificate expires. */
     public Instant expiry() {
         return expiry;
+    }
+
+    /** Why clients refuse the certificate at this time, if they do. */
+    public Optional<String> problemAt(Instant now) {
+        if (now.isAfter(expiry)) {
+            return Optional.of("the certificate expired at " + expiry);
+        }
+        return now.isBefore(validFrom)
+                ? Optional.of("the certificate is not valid before " + validFrom)
+                : Optional.empty();
     }
 
     /** Speaks TLS on a connection that begins with a TLS record, and leaves any other as it is. */

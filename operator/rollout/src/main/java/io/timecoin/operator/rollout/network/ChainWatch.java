@@ -63,6 +63,21 @@ public record ChainWatch(ChainStatus status, ChainLiveness liveness, boolean lac
         return lacksQuorum && since != null && !now.isBefore(since.plus(time));
     }
 
+    /**
+     * The slot of the newest block, if it lies in the future and no block has come for longer than an interval. While blocks
+     * come, it is the observer's clock that may be wrong.
+     */
+    public Optional<Instant> aheadOfClockUntil(Duration interval, Instant now) {
+        Instant advancedAt = status.advancedAt();
+        Duration tolerance = NodeStatus.Chain.CLOCK_TOLERANCE;
+        boolean waits =
+                status.height() > 0
+                        && advancedAt != null
+                        && now.isAfter(advancedAt.plus(interval).plus(tolerance));
+        return Optional.ofNullable(status.lastBlockTime())
+                .filter(slot -> waits && slot.isAfter(now.plus(tolerance)));
+    }
+
     /** Those that nobody can reach may live or not: a quorum that was lost is back when it is seen. */
     private static @Nullable Instant quorumLostSince(
             Network network, Optional<ChainStatus> known, Instant now) {

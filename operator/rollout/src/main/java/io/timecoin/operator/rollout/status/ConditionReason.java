@@ -12,6 +12,8 @@ enum ConditionReason {
     QUORUM_LOST("QuorumLost"),
     /** The head has not moved for longer than a slot and some rounds. */
     BLOCKS_STOPPED("BlocksStopped"),
+    /** The newest block has a slot in the future, because clocks were ahead. */
+    CHAIN_AHEAD_OF_CLOCK("ChainAheadOfClock"),
     /** Blocks come, but some masternodes do not sign them. */
     MEMBERS_SILENT("MembersSilent"),
     /** Fewer masternodes approve payments than make one final. */

@@ -129,6 +129,8 @@ final class Findings {
             conditions.no(type, quorumReason(), Budget.words(network));
         } else if (network.height() == 0) {
             conditions.unknown(type, ConditionReason.BOOTSTRAPPING, "waiting for the first block");
+        } else if (aheadOfClock().isPresent()) {
+            conditions.no(type, ConditionReason.CHAIN_AHEAD_OF_CLOCK, aheadOfClock().get());
         } else if (!silent.isEmpty()) {
             String who =
                     "blocks are advancing, but these live masternodes sign none: "
@@ -137,6 +139,15 @@ final class Findings {
         } else {
             conditions.yes(type, ConditionReason.AS_EXPECTED, "blocks are advancing");
         }
+    }
+
+    private Optional<String> aheadOfClock() {
+        return pass.input()
+                .chain()
+                .aheadOfClockUntil(pass.input().blockInterval(), pass.input().now())
+                .map(slot ->
+                        "the chain is ahead of the clock, so no block comes before %s; check the clocks of the hosts, and wait"
+                                .formatted(slot.plus(pass.input().blockInterval())));
     }
 
     private void paymentsFinal() {
@@ -386,6 +397,8 @@ final class Findings {
             conditions.yes(type, ConditionReason.BLOCKS_STOPPED, height);
         } else if (Members.lackApprovers(network)) {
             conditions.yes(type, ConditionReason.PAYMENTS_STOPPED, Members.approvers(network));
+        } else if (aheadOfClock().isPresent()) {
+            conditions.yes(type, ConditionReason.CHAIN_AHEAD_OF_CLOCK, aheadOfClock().get());
         } else if (!Members.halted(network).isEmpty()) {
             conditions.yes(
                     type, ConditionReason.MASTERNODES_HALTED, Words.few(Members.halted(network)));

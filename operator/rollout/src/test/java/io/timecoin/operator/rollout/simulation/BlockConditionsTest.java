@@ -3,6 +3,7 @@ package io.timecoin.operator.rollout.simulation;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -60,6 +61,28 @@ class BlockConditionsTest {
 
         assertThat(requireNonNull(decision.status().chain()).quorumLostSince()).isNull();
         assertThat(decision.events()).isEmpty();
+    }
+
+    @Test
+    void aChainThatIsAheadOfTheClockSaysUntilWhen() {
+        Scenario scenario = Scenario.running(FOUR);
+        Instant before = scenario.network.now();
+        scenario.network.skewClocks(Duration.ofMinutes(2));
+        scenario.run(Duration.ofSeconds(20));
+        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus())
+                .isEqualTo("True");
+
+        scenario.network.skewClocks(Duration.ZERO);
+        scenario.run(Duration.ofSeconds(20));
+
+        Condition blocks = FailureTest.condition(scenario, "BlocksAdvancing");
+        assertThat(blocks.getReason()).isEqualTo("ChainAheadOfClock");
+        assertThat(Instant.parse(blocks.getMessage().replaceAll(".* before |;.*", "")))
+                .isBetween(before.plusSeconds(135), before.plusSeconds(145));
+        assertThat(FailureTest.condition(scenario, "Degraded").getStatus()).isEqualTo("True");
+        scenario.run(Duration.ofMinutes(2));
+        assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus())
+                .isEqualTo("True");
     }
 
     @Test

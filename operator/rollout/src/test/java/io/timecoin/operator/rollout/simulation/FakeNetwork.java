@@ -45,6 +45,7 @@ public final class FakeNetwork {
     private Instant now;
     private long height;
     private long missed;
+    private Duration clockError = Duration.ZERO;
 
     public FakeNetwork(Instant start, Duration interval) {
         this.interval = interval;
@@ -128,6 +129,11 @@ public final class FakeNetwork {
     public void define(Revision revision, Behaviour behaviour) {
         behaviours.put(revision.id(), behaviour);
         versions.put(revision.id(), revision.version());
+    }
+
+    /** The clocks of the masternodes are ahead by so much. */
+    void skewClocks(Duration ahead) {
+        clockError = ahead;
     }
 
     public Instant now() {
@@ -320,7 +326,8 @@ public final class FakeNetwork {
         for (int i = 0; i < CATCH_UP_BLOCKS; i++) {
             Instant slot = genesis.plus(interval.multipliedBy(height + 1));
             List<FakeNode> voters = voters();
-            if (now.isBefore(slot.plus(COMMIT)) || voters.size() < quorum().votes()) {
+            if (now.plus(clockError).isBefore(slot.plus(COMMIT))
+                    || voters.size() < quorum().votes()) {
                 return;
             }
             height++;
