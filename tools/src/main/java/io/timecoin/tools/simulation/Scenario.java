@@ -78,6 +78,8 @@ enum Scenario {
     LOST_VOTERS_RETURN,
     BOTH_HALVES_RECOVER,
     RECOVERY_AT_ANY_MOMENT,
+    MIRROR_AFTER_REWIND,
+    FULL_NODE_AFTER_REWIND,
     ASYNCHRONOUS,
     SLOWDOWN_ENDS,
     CROWDED_START,
@@ -167,6 +169,8 @@ enum Scenario {
             case CROWDED_START -> Overload.crowdedStart(simulation);
             case WORK_GROWS_WITH_THE_VOTERS -> Overload.workGrowsWithTheVoters(simulation);
             case FALSE_LOCK_REPORTS -> Overload.falseLockReports(simulation);
+            case MIRROR_AFTER_REWIND -> Rewinds.mirrorReturns(simulation);
+            case FULL_NODE_AFTER_REWIND -> Rewinds.fullNodeReturns(simulation);
             case REPORT_FLOOD -> Overload.reportFlood(simulation);
             case GENERATED -> Generated.run(simulation);
         }

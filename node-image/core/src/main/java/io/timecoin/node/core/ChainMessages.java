@@ -25,24 +25,29 @@ record ChainMessages(
         CompactProposals proposals,
         HeightDriver driver,
         SyncDriver sync,
+        ConflictingVoters conflicting,
         StopDriver stopping,
         QueryResponder responder,
         Step<NodeEffect> step) {
     void received(ConnectionId from, ConsensusMessage message) {
-        if (!consensusPeers.speaksConsensus(from)) {
+        if (!consensusPeers.speaksConsensus(from) || conflicting.contains(from)) {
             return;
         }
         switch (message) {
             case ConsensusMessage.BlockProposal proposal ->
                     receivedOfMember(
-                            from,
-                            proposal,
-                            () -> consensus.received(from, proposal, proposal.block().height()));
+                            from, proposal, () -> route(from, proposal, proposal.block().height()));
             case ConsensusMessage.BlockVote vote ->
-                    receivedOfMember(
-                            from, vote, () -> consensus.received(from, vote, vote.height()));
+                    receivedOfMember(from, vote, () -> route(from, vote, vote.height()));
             case ConsensusMessage.BlockCommit commit -> receivedCertificate(from, commit);
             case ConsensusMessage.ConsensusQuery _, ConsensusMessage.ConsensusQueryResponse _ -> {}
+        }
+    }
+
+    /** A mirror must not answer a message of a decided height with its certificate, which a rewind may have dropped. */
+    private void route(ConnectionId from, ConsensusMessage message, long height) {
+        if (!sync.isMirror() || height > chain.height()) {
+            consensus.received(from, message, height);
         }
     }
 
@@ -55,7 +60,7 @@ record ChainMessages(
 
     /** Members send what they sign themselves: nobody else can fill the buffers of proposals and votes. */
     private void receivedOfMember(ConnectionId from, Message message, Runnable take) {
-        if (peers.peer(from).flatMap(PeerInfo::publicKey).filter(chain::isVoter).isPresent()) {
+        if (isVoter(from)) {
             take.run();
         } else {
             step.add(
@@ -64,9 +69,21 @@ record ChainMessages(
         }
     }
 
-    /** A certificate decides a height that this node is in, and proves that its sender has the block. */
+    private boolean isVoter(ConnectionId connection) {
+        return peers.peer(connection)
+                .flatMap(PeerInfo::publicKey)
+                .filter(chain::isVoter)
+                .isPresent();
+    }
+
+    /**
+     * A certificate proves that its sender has the block. Only a voter's goes to consensus, which halts on two certificates for
+     * one height: after a rewind, anybody may hold a second one.
+     */
     private void receivedCertificate(ConnectionId from, ConsensusMessage.BlockCommit commit) {
-        consensus.received(from, commit, commit.height());
+        if (isVoter(from)) {
+            consensus.received(from, commit, commit.height());
+        }
         proved(from, commit.height(), Optional.of(commit));
     }
 
@@ -90,6 +107,9 @@ record ChainMessages(
     }
 
     private ChainStatus chainStatus() {
+        if (sync.isMirror()) {
+            return new ChainStatus(0, chain.chainId(), Optional.empty(), Optional.empty());
+        }
         return new ChainStatus(
                 chain.height(),
                 chain.head().hash(),
@@ -101,6 +121,11 @@ record ChainMessages(
 
     private void proved(
             ConnectionId from, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
+        certificate.ifPresent(commit -> conflicting.check(from, commit));
+        if (conflicting.contains(from)) {
+            sync.disregard(from);
+            return;
+        }
         Optional<String> fault = sync.faultOfHeight(height, certificate);
         if (fault.isPresent()) {
             step.add(new NodeReport.MessageRefused(from, fault.get()));

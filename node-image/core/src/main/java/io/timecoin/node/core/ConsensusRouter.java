@@ -80,6 +80,10 @@ final class ConsensusRouter {
             askHeight(from);
         } else if (!(message instanceof BlockCommit) && answered.begin(from)) {
             answerLate(from, height);
+            // After a rewind, voters decide old heights again, and their heads show the conflict.
+            if (height < chain.height() - 1) {
+                askHeight(from);
+            }
         }
     }
 
@@ -126,8 +130,13 @@ final class ConsensusRouter {
         }
         boolean far = certificate.height() > chain.height() + 1;
         return far && chain.mayChangeMembers()
-                ? faultOf(verifier(certificate.height()).verifyWitnesses(certificate))
+                ? faultOfWitnesses(certificate)
                 : faultOf(certificate);
+    }
+
+    /** Why a certificate does not show that an honest one of the known voters has signed it. */
+    Optional<String> faultOfWitnesses(CommitCertificate certificate) {
+        return faultOf(verifier(certificate.height()).verifyWitnesses(certificate));
     }
 
     private static Optional<String> faultOf(

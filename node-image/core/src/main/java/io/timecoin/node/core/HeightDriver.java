@@ -20,6 +20,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Member;
+import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,8 +113,8 @@ final class HeightDriver {
         if (halted.isEmpty()) {
             deciding = Optional.empty();
             halt(
-                    "its chain conflicts with recovery %s; run time-node resync to follow that recovery"
-                            .formatted(id));
+                    "%s recovery %s; run time-node resync to follow that recovery"
+                            .formatted(Readiness.CONFLICT, id));
         }
     }
 

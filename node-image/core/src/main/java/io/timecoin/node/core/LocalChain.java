@@ -184,6 +184,15 @@ final class LocalChain implements BlockSource, RecoveryChain {
         return List.copyOf(certificates);
     }
 
+    /** The hash of a block, unless it is pruned or above the head. */
+    Optional<Hash> hash(long height) {
+        return certificates.stream()
+                .filter(certificate -> certificate.height() == height)
+                .findFirst()
+                .map(CommitCertificate::block)
+                .or(() -> block(height).map(found -> found.block().hash()));
+    }
+
     /** Hash of the block under one that is there. */
     Hash below(long height) {
         return block(height).map(block -> block.block().header().previousHash()).orElse(Hash.ZERO);

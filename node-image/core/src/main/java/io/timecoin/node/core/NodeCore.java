@@ -133,7 +133,18 @@ public final class NodeCore {
         peerHeights = new PeerHeights(peers, chain, step);
         QueryResponder responder = new QueryResponder(chain, finality);
         membersSeen = chain.members();
-        sync = new SyncDriver(settings, found, chain, finality, driver, consensus, activity, step);
+        ConflictingVoters conflicting = new ConflictingVoters(chain, peers, consensus);
+        sync =
+                new SyncDriver(
+                        settings,
+                        found,
+                        chain,
+                        finality,
+                        driver,
+                        consensus,
+                        conflicting,
+                        activity,
+                        step);
         recovery = new RecoveryDriver(settings, signatures, chain, driver, finality, sync, step);
         ReadinessView readiness =
                 new ReadinessView(own, chain, peers, presence, driver, sync, finality);
@@ -150,6 +161,7 @@ public final class NodeCore {
                         proposals,
                         driver,
                         sync,
+                        conflicting,
                         stopping,
                         responder,
                         step);
@@ -335,6 +347,7 @@ public final class NodeCore {
     private boolean isSynced() {
         return sync.hasCaughtUp()
                 && !driver.isHalted()
+                && sync.conflict().isEmpty()
                 && !(sync.awaitsFirstAnswers() && peers.hasConfiguredPeers());
     }
 

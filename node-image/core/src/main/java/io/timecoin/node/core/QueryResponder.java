@@ -71,7 +71,7 @@ final class QueryResponder {
             case BlockMessage.GetBlockRange(long start, long end) ->
                     Optional.of(new BlockRangeResponse(plain(range(start, end, shortLines))));
             case BlockMessage.GetBlockHash(long height) ->
-                    Optional.of(new BlockHashResponse(height, hash(height)));
+                    Optional.of(new BlockHashResponse(height, chain.hash(height)));
             case BlockMessage.GetGenesisHash() ->
                     Optional.of(new GenesisHashResponse(chain.chainId()));
             case BlockMessage.BlockRequest(long height) ->
@@ -89,7 +89,7 @@ final class QueryResponder {
 
     /** Whether this node's block of the height has the hash that the peer names. */
     ConsensusQueryResponse answer(ConsensusQuery query) {
-        Optional<Hash> ours = hash(query.height());
+        Optional<Hash> ours = chain.hash(query.height());
         return new ConsensusQueryResponse(
                 ours.filter(query.blockHash()::equals).isPresent(),
                 query.height(),
@@ -201,9 +201,5 @@ final class QueryResponder {
 
     private static List<Block> plain(List<CertifiedBlock> certified) {
         return certified.stream().map(CertifiedBlock::block).toList();
-    }
-
-    private Optional<Hash> hash(long height) {
-        return chain.block(height).map(found -> found.block().hash());
     }
 }

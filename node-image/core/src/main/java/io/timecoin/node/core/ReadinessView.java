@@ -4,6 +4,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.NodeStatus.Payments;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import java.time.Instant;
@@ -52,12 +53,13 @@ final class ReadinessView {
 
     Readiness at(Instant now) {
         return halted().or(driver::suspended)
+                .or(sync::conflict)
                 .or(() -> keyUsedTwice(now))
                 .or(() -> alone(now))
                 .or(this::behind)
                 .or(this::silent)
                 .map(reason -> new Readiness(false, reason))
-                .orElseGet(() -> new Readiness(true, whatItDoes()));
+                .orElseGet(() -> new Readiness(true, whatItDoes() + clockWarning(now)));
     }
 
     /** Apart from the moments in which it fetches a block, or waits for blocks to carry what is certified. */
@@ -144,6 +146,14 @@ final class ReadinessView {
         return chain.members().contains(own)
                 ? "caught up with its peers and takes part in consensus"
                 : "caught up with its peers and " + follows();
+    }
+
+    /** Payments still become final, so the node stays ready. */
+    private String clockWarning(Instant now) {
+        Instant head = Instant.ofEpochSecond(chain.head().timestamp());
+        return chain.height() > 0 && head.isAfter(now.plus(NodeStatus.Chain.CLOCK_TOLERANCE))
+                ? ", but the chain is ahead of its clock until " + head
+                : "";
     }
 
     private String follows() {

@@ -16,6 +16,7 @@ import io.timecoin.node.step.Step;
 import io.timecoin.node.sync.Backfill;
 import io.timecoin.node.sync.BlockSync;
 import io.timecoin.node.sync.SyncEffect;
+import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.sync.SyncTimer;
 import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
@@ -34,9 +35,11 @@ final class SyncDriver {
     private final FinalityDriver finality;
     private final HeightDriver driver;
     private final ConsensusRouter consensus;
+    private final ConflictingVoters conflicting;
     private final MemberActivity activity;
     private final Step<NodeEffect> step;
     private final PublicKey own;
+    private final boolean mirror;
     private final BlockSync sync;
     private final SyncProgress progress = new SyncProgress();
 
@@ -47,15 +50,18 @@ final class SyncDriver {
             FinalityDriver finality,
             HeightDriver driver,
             ConsensusRouter consensus,
+            ConflictingVoters conflicting,
             MemberActivity activity,
             Step<NodeEffect> step) {
         this.chain = chain;
         this.finality = finality;
         this.driver = driver;
         this.consensus = consensus;
+        this.conflicting = conflicting;
         this.activity = activity;
         this.step = step;
         own = settings.local().signer().publicKey();
+        mirror = settings.sync().mirror();
         sync =
                 new BlockSync(
                         settings.sync(),
@@ -83,7 +89,23 @@ final class SyncDriver {
     }
 
     void peerGone(ConnectionId peer) {
+        conflicting.forget(peer);
         perform(sync.peerGone(peer));
+    }
+
+    /** The peer follows another chain: what it has proved counts no more, and it is asked for nothing. */
+    void disregard(ConnectionId peer) {
+        perform(sync.peerGone(peer));
+    }
+
+    /** See {@link SyncSettings#mirror}. */
+    boolean isMirror() {
+        return mirror;
+    }
+
+    /** Why this node's chain is not that of its voters, if they have proved so. */
+    Optional<String> conflict() {
+        return conflicting.reason();
     }
 
     void membersChanged(MemberSet members, Set<NodeId> nodes) {
@@ -181,6 +203,11 @@ final class SyncDriver {
         List<CertifiedBlock> blocks =
                 data.stream().flatMap(block -> certified(block).stream()).toList();
         if (sync.isAsked(from)) {
+            blocks.forEach(block -> conflicting.check(from, block));
+            if (conflicting.contains(from)) {
+                disregard(from);
+                return;
+            }
             blocks.forEach(block -> consensus.expect(block.certificate()));
         }
         // An honest peer may follow a recovery that this node's owner has yet to accept: it is not

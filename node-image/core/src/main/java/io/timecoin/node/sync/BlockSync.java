@@ -33,6 +33,9 @@ import java.util.function.UnaryOperator;
  * <p>After a timeout the node is still behind, and the peer counts towards the quorum only once it has answered again: a
  * voter that lost its disk would otherwise take a stalled sync for the end of the chain.
  *
+ * <p>A voter that has heard a quorum takes its target from voters only. Anybody can replay a certificate of a branch that a
+ * rewind has dropped, and would otherwise keep it from voting.
+ *
  * <p>A peer that holds up the others is not waited for: another is asked for the same blocks. Who was slow or at fault
  * is asked after all others, also when it comes back over another connection.
  *
@@ -242,7 +245,10 @@ public final class BlockSync {
 
     /** Whether the node has caught up, but for a block that the others may just have decided. */
     public boolean hasCaughtUp() {
-        return !asking && head >= Math.max(committed, trustedHeight()) && head >= target() - 1;
+        return !asking
+                && head >= Math.max(committed, trustedHeight())
+                && head >= target() - 1
+                && (!settings.mirror() || peers.haveMostAnswered());
     }
 
     private long trustedHeight() {
@@ -272,8 +278,10 @@ public final class BlockSync {
 
     private void advance(List<SyncEffect> effects) {
         appendInOrder(effects);
-        proven = peers.chains().mapToLong(PeerChain::proven).max().orElse(0);
-        committed = peers.chains().mapToLong(PeerChain::committed).max().orElse(0);
+        List<PeerChain> targets =
+                (ownMember && hasHeardQuorum() ? peers.chainsOfMembers() : peers.chains()).toList();
+        proven = targets.stream().mapToLong(PeerChain::proven).max().orElse(0);
+        committed = targets.stream().mapToLong(PeerChain::committed).max().orElse(0);
         requestMissing(effects);
         followClaim(effects);
         if (asking && !isBehind() && hasHeardQuorum()) {

@@ -63,6 +63,15 @@ final class SyncPeers {
         return peers.values().stream().map(SyncPeer::chain);
     }
 
+    Stream<PeerChain> chainsOfMembers() {
+        return peers.values().stream().filter(SyncPeer::member).map(SyncPeer::chain);
+    }
+
+    /** Whether more than half have said how far their chains go. */
+    boolean haveMostAnswered() {
+        return 2 * chains().filter(PeerChain::answered).count() > peers.size();
+    }
+
     /** Of the fitting peers without a request, the one with the fewest faults. */
     Optional<ConnectionId> idle(Predicate<SyncPeer> fits) {
         return peers.entrySet().stream()

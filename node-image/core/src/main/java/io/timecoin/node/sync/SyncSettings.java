@@ -14,13 +14,16 @@ import java.util.Optional;
  * @param trusted the block without which no chain is this network's
  * @param keptBlocks so many of the newest blocks are wanted; older ones are not fetched once the state is there
  * @param recoveries the recovery records that the owner accepts when the node starts
+ * @param mirror whether the node only copies the chain for a backup. It offers its blocks to nobody, because a rewind may
+ *     have dropped them since its last run
  */
 public record SyncSettings(
         Duration askAtMost,
         Duration requestTimeout,
         Optional<Checkpoint> trusted,
         long keptBlocks,
-        List<RecoveryId> recoveries) {
+        List<RecoveryId> recoveries,
+        boolean mirror) {
     /** Most blocks of one request: what reference nodes answer at most (protocol.md, Messages). */
     public static final int BLOCKS_PER_REQUEST = 101;
 
@@ -40,7 +43,8 @@ public record SyncSettings(
                     Duration.ofSeconds(5),
                     Optional.empty(),
                     Long.MAX_VALUE,
-                    List.of());
+                    List.of(),
+                    false);
 
     /**
      * How long a peer may take that has been at fault so often. It doubles with each fault: on a slow link, a full block
@@ -52,16 +56,21 @@ public record SyncSettings(
 
     /** The same, with a block that is known to be of the chain. */
     public SyncSettings withTrusted(Optional<Checkpoint> block) {
-        return new SyncSettings(askAtMost, requestTimeout, block, keptBlocks, recoveries);
+        return new SyncSettings(askAtMost, requestTimeout, block, keptBlocks, recoveries, mirror);
     }
 
     /** The same, with so many of the newest blocks wanted. */
     public SyncSettings withKeptBlocks(long blocks) {
-        return new SyncSettings(askAtMost, requestTimeout, trusted, blocks, recoveries);
+        return new SyncSettings(askAtMost, requestTimeout, trusted, blocks, recoveries, mirror);
     }
 
     public SyncSettings withRecoveries(List<RecoveryId> accepted) {
         return new SyncSettings(
-                askAtMost, requestTimeout, trusted, keptBlocks, List.copyOf(accepted));
+                askAtMost, requestTimeout, trusted, keptBlocks, List.copyOf(accepted), mirror);
+    }
+
+    public SyncSettings withMirror(boolean isMirror) {
+        return new SyncSettings(
+                askAtMost, requestTimeout, trusted, keptBlocks, recoveries, isMirror);
     }
 }

@@ -77,6 +77,17 @@ class BlockSyncTest {
     }
 
     @Test
+    void aVoterThatHasHeardAQuorumTakesNoTargetFromAStranger() {
+        ConnectionId stranger = new ConnectionId(3);
+        connectBothAt(0);
+        sync.peerReady(stranger, NodeId.fromHex("03".repeat(NodeId.LENGTH)), false);
+
+        sync.proved(stranger, 500);
+
+        assertThat(sync.isBehind()).isFalse();
+    }
+
+    @Test
     void goesOnWithoutAnswersWhenItAskedLongEnough() {
         sync.start();
 

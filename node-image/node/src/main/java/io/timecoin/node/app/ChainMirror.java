@@ -3,6 +3,7 @@ package io.timecoin.node.app;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.rpc.NodeUnavailableException;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.store.Archive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,15 +31,37 @@ record ChainMirror(NodeSetup setup) {
                         : KeyFile.generate(config.keyFile());
         SetupFiles files = SetupFiles.read(config, key);
         GenesisFetch.ensure(config, files, LoopClock.system());
-        return new ChainMirror(NodeSetup.of(config, files));
+        return new ChainMirror(NodeSetup.of(config, files).asMirror());
     }
 
     /**
-     * Fetches what is missing, and returns the height reached.
+     * Fetches what is missing, and returns the height reached. A mirror of a branch that the network has dropped is deleted and
+     * fetched again.
      *
      * @throws IOException if no block comes for as long as the patience; what was fetched stays
      */
     long catchUp(Duration patience) throws IOException, InterruptedException {
+        NodeStatus status = run(patience);
+        if (status.readiness().conflicts()) {
+            LOG.warn(
+                    "the mirror at height {} is on a branch that the network has dropped; fetching the chain again",
+                    status.chain().height());
+            Archive.discardMirror(setup.config().dataDir());
+            status = run(patience);
+        }
+        if (!hasCaughtUp(status)) {
+            throw new IOException(
+                    "no block came for %d s, at height %d: the node %s. Check that its peers run"
+                            .formatted(
+                                    patience.toSeconds(),
+                                    status.chain().height(),
+                                    status.readiness().reason()));
+        }
+        return status.chain().height();
+    }
+
+    /** Runs the node, and returns its last status. */
+    private NodeStatus run(Duration patience) throws IOException, InterruptedException {
         try (Node node = Node.start(setup, LoopClock.system());
                 ExecutorService watcher = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<NodeStatus> last = watcher.submit(() -> watch(node, patience));
@@ -47,16 +70,7 @@ record ChainMirror(NodeSetup setup) {
             } finally {
                 watcher.shutdownNow();
             }
-            NodeStatus status = last.get();
-            if (!hasCaughtUp(status)) {
-                throw new IOException(
-                        "no block came for %d s, at height %d: the node %s. Check that its peers run"
-                                .formatted(
-                                        patience.toSeconds(),
-                                        status.chain().height(),
-                                        status.readiness().reason()));
-            }
-            return status.chain().height();
+            return last.get();
         } catch (ExecutionException e) {
             throw new IOException("the node ended before it had the chain; run this again", e);
         }
@@ -67,7 +81,9 @@ record ChainMirror(NodeSetup setup) {
         try {
             NodeStatus status = status(node, patience);
             Duration idle = Duration.ZERO;
-            while (!hasCaughtUp(status) && idle.compareTo(patience) < 0) {
+            while (!hasCaughtUp(status)
+                    && !status.readiness().conflicts()
+                    && idle.compareTo(patience) < 0) {
                 Thread.sleep(LOOK_EVERY);
                 long before = status.chain().height();
                 status = status(node, patience);

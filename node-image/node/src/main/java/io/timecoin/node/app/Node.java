@@ -113,6 +113,7 @@ final class Node implements AutoCloseable {
         SocketMetrics.register(registry, gateway.network().figures());
         SocketMetrics.registerLimits(registry, sockets, config.peerSettings());
         RuntimeMetrics runtime = new RuntimeMetrics(registry);
+        runtime.watchCertificate(setup.rpcCredentials()::certificateExpiry);
         runtime.watchData(config.dataDir());
         LoopTimes timed = new LoopTimes(runtime, gateway.inbox(), clock);
         // Checks of signatures never wait, so one thread for each core does them.
@@ -305,6 +306,7 @@ final class Node implements AutoCloseable {
                 config.peerSettings(),
                 setup.timeouts(),
                 SyncSettings.DEFAULT
+                        .withMirror(setup.mirror())
                         .withTrusted(config.trusted())
                         .withRecoveries(setup.recoveries().current())
                         .withKeptBlocks(config.keepBlocks().orElse(Long.MAX_VALUE)),

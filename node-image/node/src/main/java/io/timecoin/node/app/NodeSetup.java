@@ -17,6 +17,7 @@ import java.util.Optional;
  *
  * @param peers the list at the start
  * @param peersFile where the list may change later
+ * @param mirror whether the node is a {@link ChainMirror}
  */
 record NodeSetup(
         NodeConfig config,
@@ -27,7 +28,8 @@ record NodeSetup(
         Optional<PeersFile> peersFile,
         Optional<BearerToken> rpcToken,
         RpcCredentials rpcCredentials,
-        AcceptedRecoveries recoveries) {
+        AcceptedRecoveries recoveries,
+        boolean mirror) {
     /**
      * Reads all that the configuration names.
      *
@@ -53,7 +55,22 @@ record NodeSetup(
                 files.peersFile(),
                 files.rpcToken(),
                 files.rpcCredentials(),
-                AcceptedRecoveries.read(config));
+                AcceptedRecoveries.read(config),
+                false);
+    }
+
+    NodeSetup asMirror() {
+        return new NodeSetup(
+                config,
+                genesis,
+                signatures,
+                signer,
+                peers,
+                peersFile,
+                rpcToken,
+                rpcCredentials,
+                recoveries,
+                true);
     }
 
     /** What makes a copy of the chain believable. */

@@ -8,14 +8,16 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** A directory of {@link Backup}s, each named by its time, such as {@code 2026-11-01T030000Z}. */
+/** A directory of {@link Backup}s, each named by its time, such as {@code 2026-11-01T030000Z}, and ordered by its height. */
 public record Archive(Path directory) {
-    /** Names sort as their times do. */
+    private static final Logger LOG = LoggerFactory.getLogger("store");
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -24,62 +26,146 @@ public record Archive(Path directory) {
     /** Where a backup is while it is written or deleted: what has a time for its name is whole. */
     private static final String UNFINISHED = "unfinished";
 
+    /** The subdirectory for backups with blocks that a rewind has dropped. A restore never chooses one of them by itself. */
+    private static final String DROPPED = "dropped";
+
     /**
-     * Makes a backup of a data directory, and only then deletes the oldest.
+     * Makes a backup of a data directory. Only then does it move those of a dropped branch apart, and delete the oldest.
      *
      * @param keep how many stay, the new one included
      * @return the new one
      */
     public Path add(Path data, StoreIdentity identity, Instant now, int keep) {
-        Path unfinished = directory.resolve(UNFINISHED);
-        Path made = directory.resolve(TIME.format(now));
         try (DirectoryLock _ = DirectoryLock.take(directory)) {
-            if (Files.exists(made)) {
-                throw StoreRefused.inTheWay(made);
+            Hash genesis = identity.genesis().hash();
+            List<ArchivedBackup> earlier = readable(directory, genesis);
+            StoreFiles.deleteTree(directory.resolve(UNFINISHED));
+            Backup.create(data, directory.resolve(UNFINISHED), identity);
+            ArchivedBackup made =
+                    ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, freeName(now)));
+            int kept = 1;
+            for (ArchivedBackup backup : earlier) {
+                if (backup.conflictsWith(made)) {
+                    setApart(backup);
+                } else if (kept < keep) {
+                    kept++;
+                } else {
+                    delete(backup);
+                }
             }
-            List<Path> earlier = newestFirst(entries(directory));
-            StoreFiles.deleteTree(unfinished);
-            Backup.create(data, unfinished, identity);
-            StoreFiles.move(directory, UNFINISHED, TIME.format(now));
-            for (Path old : earlier.stream().skip(keep - 1L).toList()) {
-                StoreFiles.deleteTree(Files.move(old, unfinished));
-            }
-            return made;
+            thinOut(readable(directory.resolve(DROPPED), genesis), keep - kept + 1);
+            return made.directory();
         } catch (IOException e) {
             throw StoreRefused.ofFileError(directory, e);
+        }
+    }
+
+    /** A clock that was set back may repeat a name. */
+    private String freeName(Instant now) {
+        return Stream.iterate(now, time -> time.plusSeconds(1))
+                .map(TIME::format)
+                .filter(name -> !Files.exists(directory.resolve(name)))
+                .filter(name -> !Files.exists(directory.resolve(DROPPED).resolve(name)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void setApart(ArchivedBackup backup) throws IOException {
+        Path dropped = Files.createDirectories(directory.resolve(DROPPED));
+        Files.move(backup.directory(), dropped.resolve(backup.directory().getFileName()));
+        LOG.warn(
+                "{} has blocks that the network has dropped; moved it to {}",
+                backup.directory(),
+                dropped);
+    }
+
+    /** Makes room for new backups. Only a backup whose blocks are all in a newer one is deleted. */
+    private void thinOut(List<ArchivedBackup> dropped, int room) throws IOException {
+        for (int index = dropped.size() - 1; index >= room; index--) {
+            ArchivedBackup backup = dropped.get(index);
+            if (dropped.subList(0, index).stream()
+                    .anyMatch(newer -> !newer.conflictsWith(backup))) {
+                delete(backup);
+            }
+        }
+    }
+
+    private void delete(ArchivedBackup backup) throws IOException {
+        StoreFiles.deleteTree(Files.move(backup.directory(), directory.resolve(UNFINISHED)));
+    }
+
+    /** The backups of a chain, newest first. One that cannot be read is left alone, so that it stops no new one. */
+    private static List<ArchivedBackup> readable(Path directory, Hash genesis) {
+        List<ArchivedBackup> backups = new ArrayList<>();
+        for (Path entry : named(directory)) {
+            try {
+                backups.add(ArchivedBackup.read(entry));
+            } catch (StoreRefused e) {
+                LOG.warn("delete the backup {}, which cannot be read: {}", entry, e.getMessage());
+            }
+        }
+        return newestFirst(backups.stream(), genesis);
+    }
+
+    /** Deletes the chain in the data directory of an archive's mirror; its key stays. */
+    public static void discardMirror(Path data) {
+        try (DirectoryLock _ = DirectoryLock.take(data)) {
+            StoreFiles.discard(data);
         }
     }
 
     /**
      * The backup that a directory stands for: itself, or the newest of a chain in it or in the archives that it holds.
      *
-     * @throws StoreRefused if there is none, or the newest is damaged: an older one is never taken unasked
+     * @throws StoreRefused if there is none, one is damaged, or two conflict: an older one is never taken unasked
      */
     public static Path backupIn(Path directory, Hash genesis) {
         if (StoreFiles.exists(directory)) {
             return directory;
         }
-        List<Path> found = new ArrayList<>();
-        for (Path entry : entries(directory)) {
-            found.add(entry);
-            found.addAll(entries(entry));
+        Stream<Path> archives =
+                Stream.concat(
+                        Stream.of(directory),
+                        entries(directory).stream().filter(entry -> !entry.endsWith(DROPPED)));
+        List<ArchivedBackup> backups =
+                newestFirst(
+                        archives.flatMap(archive -> named(archive).stream())
+                                .map(entry -> candidate(directory, entry)),
+                        genesis);
+        if (backups.isEmpty()) {
+            throw StoreRefused.noBackup(directory, genesis.toHex());
         }
-        return newestFirst(found).stream()
-                .filter(backup -> genesisOf(backup).equals(genesis))
-                .findFirst()
-                .orElseThrow(() -> StoreRefused.noBackup(directory, genesis.toHex()));
+        ArchivedBackup newest = backups.getFirst();
+        for (ArchivedBackup other : backups) {
+            if (newest.conflictsWith(other)) {
+                throw StoreRefused.noNewestBackup(
+                        directory,
+                        "%s and %s are on different branches, as after a rewind"
+                                .formatted(newest.directory(), other.directory()));
+            }
+        }
+        return newest.directory();
     }
 
-    private static Hash genesisOf(Path backup) {
-        try (Database database = StoreFiles.openToRead(backup)) {
-            return StoreFiles.genesis(backup, database);
+    private static ArchivedBackup candidate(Path directory, Path entry) {
+        try {
+            return ArchivedBackup.read(entry);
+        } catch (StoreRefused e) {
+            throw e.reason() == StoreRefused.Reason.CORRUPT
+                    ? StoreRefused.noNewestBackup(directory, entry + " is damaged")
+                    : e;
         }
     }
 
-    private static List<Path> newestFirst(List<Path> entries) {
-        return entries.stream()
+    private static List<ArchivedBackup> newestFirst(Stream<ArchivedBackup> backups, Hash genesis) {
+        return backups.filter(backup -> backup.genesis().equals(genesis))
+                .sorted(ArchivedBackup.NEWEST_FIRST)
+                .toList();
+    }
+
+    private static List<Path> named(Path archive) {
+        return entries(archive).stream()
                 .filter(entry -> NAME.matcher(entry.getFileName().toString()).matches())
-                .sorted(Comparator.comparing(Path::getFileName).reversed())
                 .toList();
     }
 

@@ -172,6 +172,9 @@ final class Database implements AutoCloseable {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             families.addAll(options.families(existing(directory, options)));
+            if (families.isEmpty()) {
+                throw new RocksDBException("its list of files cannot be read");
+            }
             RocksDB rocks =
                     opening.open(
                             options.database(),

@@ -195,6 +195,13 @@ final class StoreFiles {
         }
     }
 
+    /** Deletes the database; an interruption leaves none instead of half of one. */
+    static void discard(Path directory) {
+        removeUnfinished(directory);
+        move(directory, DATABASE, UNFINISHED);
+        removeUnfinished(directory);
+    }
+
     /** Makes the unfinished database the one of the directory, which has none. */
     static void finish(Path directory) {
         move(directory, UNFINISHED, DATABASE);

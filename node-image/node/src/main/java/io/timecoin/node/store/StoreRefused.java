@@ -107,6 +107,15 @@ public final class StoreRefused extends RuntimeException {
                 "Name a directory that `time-node backup` or `time-node archive` wrote");
     }
 
+    /** @param cause why the backups cannot be put in order */
+    static StoreRefused noNewestBackup(Path directory, String cause) {
+        return new StoreRefused(
+                Reason.NOT_TRUSTED,
+                directory,
+                "cannot tell which backup is the newest: " + cause,
+                "Name the directory of the backup to restore; on Kubernetes, in spec.restore.folder");
+    }
+
     static StoreRefused foreignGenesis(Path directory, String found, String wanted) {
         return new StoreRefused(
                 Reason.FOREIGN_GENESIS,

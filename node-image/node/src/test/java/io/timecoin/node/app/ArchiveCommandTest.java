@@ -3,6 +3,10 @@ package io.timecoin.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.store.Archive;
+import io.timecoin.node.store.StoreSummary;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -60,6 +64,40 @@ class ArchiveCommandTest {
         TestNode.connect(nodes);
 
         first.awaitHeight(reached + 2);
+    }
+
+    @Test
+    @Tag("slow")
+    void backupsResumeAfterARewind() throws Exception {
+        Path archive = directory.resolve("archive");
+        String early = directory.resolve("early").toString();
+        TestNode first = nodes.getFirst();
+        startAll();
+        first.awaitHeight(3);
+        assertThat(run(first, "backup", early)).as("%s", said).isZero();
+        String txid =
+                first.pay(
+                        Address.of(nodes.getLast().signer().publicKey(), NetworkType.TESTNET)
+                                .toString());
+        first.await(
+                "a block with the payment",
+                () -> first.call("gettransaction", txid).path("confirmations").asLong() > 1);
+        assertThat(run(first, "archive", archive.toString())).as("%s", said).isZero();
+        long dropped = first.height();
+        stopAll();
+        for (TestNode node : nodes) {
+            Path data = node.setup(Map.of()).config().dataDir();
+            Files.move(data, data.resolveSibling("lost"));
+            assertThat(run(node, "restore", early, "--rewind")).as("%s", said).isZero();
+        }
+        startAll();
+        first.awaitHeight(dropped + 3);
+
+        assertThat(run(first, "archive", archive.toString())).as("%s", said).isZero();
+
+        Path newest = Archive.backupIn(archive, first.setup(Map.of()).genesis().hash());
+        assertThat(StoreSummary.read(newest).head().orElseThrow().height()).isGreaterThan(dropped);
+        assertThat(archive.resolve("dropped").toFile().list()).hasSize(1);
     }
 
     @Test

@@ -4,18 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.timecoin.api.Amounts;
 import io.timecoin.api.RpcSocket;
 import io.timecoin.node.chain.Address;
-import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.SpendProof;
-import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TxInput;
-import io.timecoin.node.chain.TxOutput;
-import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Hash;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -57,7 +48,7 @@ class FollowingAnAddressTest {
                 expected.add(socket.call("subscribe", topic, List.of(SHOP)).asText());
                 socket.call("subscribe", topic, List.of(BYSTANDER));
             }
-            first = pay();
+            first = node.pay(SHOP);
             Set<String> fired = new HashSet<>();
             while (!fired.containsAll(expected)) {
                 fired.add(
@@ -73,7 +64,7 @@ class FollowingAnAddressTest {
         assertThat(seen.at("/transfers/0/senders/0").asText())
                 .isEqualTo(Address.of(node.signer().publicKey(), NetworkType.TESTNET).toString());
 
-        List<String> missed = List.of(pay(), pay());
+        List<String> missed = List.of(node.pay(SHOP), node.pay(SHOP));
         while (node.call("gettransaction", missed.getLast()).path("confirmations").asLong() == 0) {
             node.awaitHeight(node.height() + 1);
         }
@@ -98,25 +89,5 @@ class FollowingAnAddressTest {
                         node.call("listtransfers", List.of(SHOP), NullNode.instance, 10, true)
                                 .findValuesAsText("txid"))
                 .containsExactly(missed.getLast(), missed.getFirst(), first);
-    }
-
-    /** Pays a block reward to the shop, less a fee of 1 TIME. */
-    private String pay() throws Exception {
-        JsonNode coin = node.call("listunspent", 1).path(0);
-        long value = Amounts.units(coin.path("amount").decimalValue()) - TxOutput.UNITS_PER_TIME;
-        OutPoint input =
-                new OutPoint(Hash.fromHex(coin.path("txid").asText()), coin.path("vout").asInt());
-        Transaction unsigned =
-                new Transaction(
-                        1,
-                        List.of(new TxInput(input, Bytes.EMPTY, 0)),
-                        List.of(new TxOutput(value, Bytes.utf8(SHOP))),
-                        0,
-                        1);
-        Hash chain = Hash.fromHex(node.call("getblockhash", 0).asText());
-        return node.call(
-                        "sendrawtransaction",
-                        Bincode.encode(SpendProof.sign(chain, unsigned, node.signer())).toHex())
-                .asText();
     }
 }

@@ -4,13 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.timecoin.api.Amounts;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
@@ -269,6 +277,26 @@ final class TestNode {
     NodeAccess access() throws IOException {
         String cookie = Files.readString(file("data").resolve("rpc.cookie")).strip();
         return new NodeAccess(URI.create("http://127.0.0.1:" + rpcPort()), Optional.of(cookie));
+    }
+
+    /** Pays a block reward to an address, less a fee of 1 TIME, and returns the transaction's id. */
+    String pay(String address) throws Exception {
+        JsonNode coin = call("listunspent", 1).path(0);
+        long value = Amounts.units(coin.path("amount").decimalValue()) - TxOutput.UNITS_PER_TIME;
+        OutPoint input =
+                new OutPoint(Hash.fromHex(coin.path("txid").asText()), coin.path("vout").asInt());
+        Transaction unsigned =
+                new Transaction(
+                        1,
+                        List.of(new TxInput(input, Bytes.EMPTY, 0)),
+                        List.of(new TxOutput(value, Bytes.utf8(address))),
+                        0,
+                        1);
+        Hash chain = Hash.fromHex(call("getblockhash", 0).asText());
+        return call(
+                        "sendrawtransaction",
+                        Bincode.encode(SpendProof.sign(chain, unsigned, signer)).toHex())
+                .asText();
     }
 
     /** Signs for its own coins. */

@@ -3,6 +3,8 @@ package io.timecoin.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.core.Write;
 import io.timecoin.node.crypto.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,22 @@ class ArchiveTest {
         }
     }
 
+    private void grow(Write.Commit block) {
+        try (ChainStore store = ChainStore.open(directory.resolve("data"), chain.identity())) {
+            store.write(List.of(block));
+        }
+    }
+
+    /** Replaces the data by a branch that differs from height 2 on. */
+    private void rewind() throws IOException {
+        Files.move(directory.resolve("data"), directory.resolve("before"));
+        TestChain branch = new TestChain();
+        try (ChainStore store = ChainStore.open(directory.resolve("data"), branch.identity())) {
+            branch.write(store, 2, TestChain.record(3));
+            store.write(List.of(branch.nextUnder(RuleSet.SECOND)));
+        }
+    }
+
     private Path add(String archive, int day) {
         return new Archive(directory.resolve(archive))
                 .add(
@@ -44,6 +62,61 @@ class ArchiveTest {
         assertThat(first).doesNotExist();
         assertThat(List.of(notes, second, third)).allMatch(Files::exists);
         assertThat(third).hasFileName("1970-01-04T000000Z");
+    }
+
+    @Test
+    void aClockThatWasAheadDecidesNeitherTheNewestNorWhatIsDeleted() {
+        Path ofTheFuture = add("archive", 9_000);
+        grow(chain.next());
+        Path second = add("archive", 1);
+        assertThat(Archive.backupIn(directory, chain.genesis().hash())).isEqualTo(second);
+        grow(chain.next());
+
+        Path third = add("archive", 1);
+
+        assertThat(ofTheFuture).doesNotExist();
+        assertThat(second).exists();
+        assertThat(Archive.backupIn(directory, chain.genesis().hash())).isEqualTo(third);
+    }
+
+    @Test
+    void backupsOfADroppedBranchAreKeptApartAndNeverChosen() throws IOException {
+        add("archive", 1);
+        grow(chain.next());
+        Path highest = add("archive", 2);
+        rewind();
+
+        Path current = add("archive", 3);
+
+        Path dropped = directory.resolve("archive/dropped");
+        assertThat(dropped.toFile().list()).hasSize(2);
+        assertThat(Archive.backupIn(directory, chain.genesis().hash())).isEqualTo(current);
+        assertThat(Archive.backupIn(current.getParent(), chain.genesis().hash()))
+                .isEqualTo(current);
+        add("archive", 4);
+        add("archive", 5);
+        assertThat(dropped.toFile().list()).containsExactly(highest.getFileName().toString());
+    }
+
+    @Test
+    void aRestoreDoesNotGuessBetweenTwoBranches() throws IOException {
+        add("a", 1);
+        rewind();
+        add("b", 2);
+
+        assertThatThrownBy(() -> Archive.backupIn(directory, chain.genesis().hash()))
+                .hasMessageContaining("on different branches");
+    }
+
+    @Test
+    void aDamagedBackupStopsNoNewOneAndIsNotPassedOverByARestore() throws IOException {
+        Path damaged = add("archive", 1);
+        Files.writeString(damaged.resolve("chain/CURRENT"), "torn");
+
+        assertThat(add("archive", 2)).exists();
+
+        assertThatThrownBy(() -> Archive.backupIn(directory, chain.genesis().hash()))
+                .hasMessageContaining(damaged + " is damaged");
     }
 
     @Test

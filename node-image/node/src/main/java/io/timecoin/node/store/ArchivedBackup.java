@@ -1,0 +1,42 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.crypto.Hash;
+import java.nio.file.Path;
+import java.util.Comparator;
+
+/** A backup in an {@link Archive}, and the newest block in it. */
+record ArchivedBackup(Path directory, Hash genesis, long height, Hash head) {
+    /** By height, because a name holds the time of a clock that may have been wrong. */
+    static final Comparator<ArchivedBackup> NEWEST_FIRST =
+            Comparator.comparingLong(ArchivedBackup::height)
+                    .thenComparing(backup -> backup.directory().getFileName())
+                    .reversed();
+
+    /** @throws StoreRefused if it is damaged */
+    static ArchivedBackup read(Path directory) {
+        try (Database database = StoreFiles.openToRead(directory)) {
+            ChainState head =
+                    ChainStore.in(directory, database)
+                            .head()
+                            .orElseThrow(() -> StoreRefused.corrupt(directory, "it has no block"));
+            return new ArchivedBackup(
+                    directory, StoreFiles.genesis(directory, database), head.height(), head.hash());
+        }
+    }
+
+    /** Whether the two have different blocks at one height, as backups from before and after a rewind may. */
+    boolean conflictsWith(ArchivedBackup other) {
+        if (height < other.height) {
+            return other.conflictsWith(this);
+        }
+        try (Database database = StoreFiles.openToRead(directory)) {
+            return ChainStore.in(directory, database)
+                    .certificate(other.height)
+                    .map(CommitCertificate::block)
+                    .filter(block -> !block.equals(other.head))
+                    .isPresent();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.timecoin.tools.simulation;
+
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.Write;
+import io.timecoin.node.sync.SyncSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** All voters are rewound to a backup, and nodes that still hold the dropped branch return. */
+final class Rewinds {
+    private static final Duration A_WHILE = Duration.ofSeconds(40);
+
+    private final Simulation simulation;
+    private final VirtualNetwork network;
+    private final List<VirtualNode> voters;
+    private final VirtualNode returning;
+
+    private Rewinds(Simulation simulation) {
+        this.simulation = simulation;
+        network = simulation.network(4, Spender.allocations());
+        voters = List.copyOf(network.nodes());
+        returning = network.add(network.keys().signer("returning"));
+    }
+
+    /** The mirror is there from the first moment, when the voters could still take its blocks. */
+    static void mirrorReturns(Simulation simulation) {
+        Rewinds rewind = new Rewinds(simulation);
+        rewind.returning.setup().configure(SyncSettings.DEFAULT.withMirror(true));
+        rewind.rewindAll();
+        rewind.network.startAll();
+        rewind.requireThatOnlyItIsUnready();
+    }
+
+    /** A full node returns while the voters decide the heights again that it has certificates for, or after they are past them. */
+    static void fullNodeReturns(Simulation simulation) {
+        Rewinds rewind = new Rewinds(simulation);
+        long dropped = rewind.rewindAll();
+        long height = dropped + simulation.random().nextInt(-6, 6);
+        rewind.voters.forEach(rewind.network::start);
+        simulation.within(
+                rewind.network,
+                A_WHILE,
+                () -> rewind.voters.stream().allMatch(voter -> voter.height() >= height),
+                "the rewound chain continues");
+        rewind.network.start(rewind.returning);
+        rewind.requireThatOnlyItIsUnready();
+    }
+
+    /** Returns the height of the dropped branch, whose blocks hold payments that the new one lacks. */
+    private long rewindAll() {
+        network.startAll();
+        network.run(Duration.ofSeconds(9));
+        VirtualDisk backup = new VirtualDisk(network.genesis());
+        backup.restore(voters.getFirst().disk());
+        List<ConsensusRecord> records = new ArrayList<>();
+        voters.forEach(voter -> records.add(voter.disk().record().orElseThrow()));
+        Spender spender = new Spender(network, simulation.random(), false);
+        spender.start();
+        network.run(Duration.ofSeconds(5));
+        spender.stop();
+        network.run(A_WHILE.multipliedBy(2));
+        network.crashAll();
+        network.nodes().forEach(simulation::disown);
+        for (VirtualNode voter : voters) {
+            voter.loseDisk();
+            voter.disk().restore(backup);
+            voter.disk()
+                    .write(
+                            List.of(
+                                    new Write.KeepRecord(records.removeFirst().toBytes()),
+                                    new Write.Abstain(0)));
+        }
+        return returning.height();
+    }
+
+    private void requireThatOnlyItIsUnready() {
+        network.run(A_WHILE);
+        for (VirtualNode voter : voters) {
+            simulation.require(
+                    voter.status().readiness().ready() && voter.height() >= network.due() - 1,
+                    voter
+                            + " "
+                            + voter.status().readiness().reason()
+                            + " at height "
+                            + voter.height());
+        }
+        simulation.require(
+                returning.status().readiness().conflicts() && !returning.status().synced(),
+                returning + " " + returning.status().readiness().reason());
+    }
+}
