@@ -20,7 +20,7 @@ public interface ChainHistory {
         }
     }
 
-    /** @param end how far the node has looked */
+    /** What was received up to {@code end}, which is how far the node has looked. */
     record Page(List<Received> received, DepositCursor end) {
         public Page {
             received = List.copyOf(received);

@@ -16,7 +16,11 @@ public record DepositCursor(long height, int position, Optional<Hash> block) {
     private static final Pattern FORM =
             Pattern.compile("([0-9]{1,18}):([0-9]{1,9})(?::([0-9a-f]{64}))?");
 
-    /** @throws IllegalArgumentException for a text that is no cursor */
+    /**
+     * Reads a cursor, with or without a hash.
+     *
+     * @throws IllegalArgumentException for any other text
+     */
     public static DepositCursor parse(String text) {
         Matcher parts = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
         if (!parts.matches()) {

@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,8 +59,13 @@ class BooksMatchChainTest {
         file.close();
     }
 
+    /** Few by default, since each derives thousands of keys. */
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("seeds", 10));
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @MethodSource("io.timecoin.wallet.AtMostOnceTest#seeds")
+    @MethodSource("seeds")
     void theBooksEqualTheChainOrACommandFails(int seed) throws Exception {
         random = new Random(seed * 7_919L);
         deposit();

@@ -299,7 +299,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
 
     @Override
     public long height() {
-        return blocks.size() - 1;
+        return blocks.size() - 1L;
     }
 
     @Override

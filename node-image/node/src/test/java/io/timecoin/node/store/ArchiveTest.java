@@ -91,7 +91,7 @@ class ArchiveTest {
         Path dropped = directory.resolve("archive/dropped");
         assertThat(dropped.toFile().list()).hasSize(2);
         assertThat(Archive.backupIn(directory, chain.genesis().hash())).isEqualTo(current);
-        assertThat(Archive.backupIn(current.getParent(), chain.genesis().hash()))
+        assertThat(Archive.backupIn(directory.resolve("archive"), chain.genesis().hash()))
                 .isEqualTo(current);
         add("archive", 4);
         add("archive", 5);
