@@ -2,15 +2,20 @@ package io.timecoin.node.core;
 
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.ConsensusVerifier;
+import io.timecoin.node.certificate.commit.HeightContext;
+import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.commit.Refusal;
 import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.certificate.commit.Verified;
 import io.timecoin.node.consensus.ConsensusEvent;
 import io.timecoin.node.consensus.ConsensusWire;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.peers.ConnectionId;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConsensusMessage;
@@ -132,6 +137,28 @@ final class ConsensusRouter {
         return far && chain.mayChangeMembers()
                 ? faultOfWitnesses(certificate)
                 : faultOf(certificate);
+    }
+
+    /**
+     * Why the certificate of a backfilled block does not hold. The hashes above prove the block, but this node will serve the
+     * certificate to others. Its voters are not known, so it must hold for one of the sets that are kept.
+     */
+    Optional<String> faultOfOld(CommitCertificate certificate) {
+        Membership membership = chain.membership();
+        boolean areSetsKnown = membership.number() <= membership.earlier().size();
+        if (!areSetsKnown || (certificate.round() == RecoveryId.ROUND && membership.number() > 0)) {
+            return Optional.empty();
+        }
+        return faultOf(certificate)
+                .filter(_ ->
+                        membership.earlier().stream()
+                                .noneMatch(voters -> holdsFor(voters, certificate)));
+    }
+
+    private boolean holdsFor(MemberSet voters, CommitCertificate certificate) {
+        HeightContext context =
+                new HeightContext(chain.chainId(), certificate.height(), Hash.ZERO, voters);
+        return faultOf(new ConsensusVerifier(context, signatures).verify(certificate)).isEmpty();
     }
 
     /** Why a certificate does not show that an honest one of the known voters has signed it. */

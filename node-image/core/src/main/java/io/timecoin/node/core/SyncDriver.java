@@ -31,6 +31,8 @@ import java.util.Set;
 
 /** Fetches the blocks that this node lacks, proves each by its certificate and puts it on the chain. */
 final class SyncDriver {
+    private static final String OF_ANOTHER_BLOCK = "its certificate is of another block";
+
     private final LocalChain chain;
     private final FinalityDriver finality;
     private final HeightDriver driver;
@@ -289,18 +291,23 @@ final class SyncDriver {
     }
 
     private Optional<String> faultOfCertificate(CertifiedBlock block) {
-        return block.certificate().block().equals(block.block().hash())
-                        && block.certificate().height() == block.height()
+        return isOfBlock(block)
                 ? consensus.faultOf(block.certificate())
-                : Optional.of("its certificate is of another block");
+                : Optional.of(OF_ANOTHER_BLOCK);
+    }
+
+    private static boolean isOfBlock(CertifiedBlock block) {
+        return block.certificate().block().equals(block.block().hash())
+                && block.certificate().height() == block.height();
     }
 
     /** What is wrong with an old block, whose header is known to be right. */
     private Optional<String> faultOfOld(CertifiedBlock block) {
-        // Where masternodes change, those of old heights are not known: the hashes above prove the
-        // block.
+        CommitCertificate certificate = block.certificate();
         Optional<String> fault =
-                chain.mayChangeMembers() ? Optional.empty() : faultOfCertificate(block);
+                isOfBlock(block)
+                        ? consensus.faultOfOld(certificate)
+                        : Optional.of(OF_ANOTHER_BLOCK);
         return fault.or(() -> BlockRules.faultOfBody(block.block()));
     }
 
