@@ -31,7 +31,7 @@ record ChainMirror(NodeSetup setup) {
                         : KeyFile.generate(config.keyFile());
         SetupFiles files = SetupFiles.read(config, key);
         GenesisFetch.ensure(config, files, LoopClock.system());
-        return new ChainMirror(NodeSetup.of(config, files).asMirror());
+        return new ChainMirror(NodeSetup.of(config, files).as(NodeRole.MIRROR));
     }
 
     /**

@@ -59,19 +59,19 @@ final class Node implements AutoCloseable {
     private final EventLoop loop;
     private final NodeQueries queries;
     private final InetSocketAddress p2pAddress;
-    private final InetSocketAddress rpcAddress;
+    private final RpcServer rpc;
 
     private Node(
             CloseStack open,
             EventLoop loop,
             NodeQueries queries,
             InetSocketAddress p2pAddress,
-            InetSocketAddress rpcAddress) {
+            RpcServer rpc) {
         this.open = open;
         this.loop = loop;
         this.queries = queries;
         this.p2pAddress = p2pAddress;
-        this.rpcAddress = rpcAddress;
+        this.rpc = rpc;
     }
 
     /**
@@ -191,7 +191,7 @@ final class Node implements AutoCloseable {
         open.onClose(rpc::close);
         open.onClose(setup.rpcCredentials().watch()::interrupt);
         StartLog.write(setup, p2pAddress, rpc.address());
-        return new Node(open, loop, queries, p2pAddress, rpc.address());
+        return new Node(open, loop, queries, p2pAddress, rpc);
     }
 
     private static EventLoop.StateMachine core(NodeCore core, NodeMetrics metrics) {
@@ -219,7 +219,8 @@ final class Node implements AutoCloseable {
                         Stream.concat(Stream.of(cookie.token()), setup.rpcToken().stream())
                                 .toList(),
                         setup.rpcCredentials().clients(),
-                        rpc.origins()),
+                        rpc.origins(),
+                        setup.role() != NodeRole.POD),
                 rpc.methods(),
                 rpc.callsPerSecond(),
                 HttpLimits.DEFAULT.allowingCallsOf(NodeQueries.callTimeout(setup.genesis())),
@@ -306,7 +307,7 @@ final class Node implements AutoCloseable {
                 config.peerSettings(),
                 setup.timeouts(),
                 SyncSettings.DEFAULT
-                        .withMirror(setup.mirror())
+                        .withMirror(setup.role() == NodeRole.MIRROR)
                         .withTrusted(config.trusted())
                         .withRecoveries(setup.recoveries().current())
                         .withKeptBlocks(config.keepBlocks().orElse(Long.MAX_VALUE)),
@@ -333,7 +334,7 @@ final class Node implements AutoCloseable {
 
     /** Where HTTP is served, with the real port. */
     InetSocketAddress rpcAddress() {
-        return rpcAddress;
+        return rpc.address();
     }
 
     /**
@@ -348,6 +349,11 @@ final class Node implements AutoCloseable {
     /** Ends {@link #run} as {@link EventLoop#tellToStop}. */
     void tellToStop(Duration grace) {
         loop.tellToStop(grace);
+    }
+
+    /** See {@link RpcServer#drain}. */
+    void drain(Duration atLeast, Duration atMost) throws InterruptedException {
+        rpc.drain(atLeast, atMost);
     }
 
     /** Ends {@link #run}; any thread may call it. */

@@ -17,7 +17,6 @@ import java.util.Optional;
  *
  * @param peers the list at the start
  * @param peersFile where the list may change later
- * @param mirror whether the node is a {@link ChainMirror}
  */
 record NodeSetup(
         NodeConfig config,
@@ -29,7 +28,7 @@ record NodeSetup(
         Optional<BearerToken> rpcToken,
         RpcCredentials rpcCredentials,
         AcceptedRecoveries recoveries,
-        boolean mirror) {
+        NodeRole role) {
     /**
      * Reads all that the configuration names.
      *
@@ -56,10 +55,10 @@ record NodeSetup(
                 files.rpcToken(),
                 files.rpcCredentials(),
                 AcceptedRecoveries.read(config),
-                false);
+                NodeRole.of(config, System.getenv()));
     }
 
-    NodeSetup asMirror() {
+    NodeSetup as(NodeRole other) {
         return new NodeSetup(
                 config,
                 genesis,
@@ -70,7 +69,7 @@ record NodeSetup(
                 rpcToken,
                 rpcCredentials,
                 recoveries,
-                true);
+                other);
     }
 
     /** What makes a copy of the chain believable. */

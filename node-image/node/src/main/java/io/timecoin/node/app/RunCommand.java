@@ -20,6 +20,12 @@ final class RunCommand implements Callable<Integer> {
     /** For connections to end cleanly; all that matters is on disk at any moment. */
     private static final Duration CLOSING = Duration.ofSeconds(5);
 
+    /** Kubernetes signals a Pod and removes it from its Services at the same time; kube-proxy needs a second or two for that. */
+    private static final Duration ENDPOINT_REMOVAL = Duration.ofSeconds(3);
+
+    /** With {@link #CLOSING}, it fits the grace period of 10 seconds that a Pod has at least. */
+    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(5);
+
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
     private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(1);
 
@@ -42,7 +48,7 @@ final class RunCommand implements Callable<Integer> {
             NodeRun node = NodeRun.start(setup, LoopClock.system());
             new StopNow(config.dataDir()).forget();
             Runtime.getRuntime()
-                    .addShutdownHook(new Thread(() -> stop(node, config, closed), "stop"));
+                    .addShutdownHook(new Thread(() -> stop(node, setup, closed), "stop"));
             node.run();
         } finally {
             closed.countDown();
@@ -62,12 +68,16 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Java ends a process that was signalled with a code of its own; a clean stop is none. */
-    private static void stop(NodeRun node, NodeConfig config, CountDownLatch closed) {
+    private static void stop(NodeRun node, NodeSetup setup, CountDownLatch closed) {
         if (closed.getCount() == 0) {
             return;
         }
-        node.tellToStop(config.stopTimeout());
+        NodeConfig config = setup.config();
         try {
+            if (setup.role() == NodeRole.POD) {
+                node.node().drain(ENDPOINT_REMOVAL, LONGEST_DRAIN);
+            }
+            node.tellToStop(config.stopTimeout());
             boolean clean = awaitEnd(node, config, closed);
             Runtime.getRuntime().halt(clean ? NodeExitCode.STOPPED : NodeExitCode.FAILED);
         } catch (InterruptedException e) {

@@ -11,6 +11,7 @@ import io.timecoin.node.rpc.http.ServerCertificate;
 import io.timecoin.node.rpc.http.SocketRoute;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,6 +84,11 @@ public final class RpcServer implements AutoCloseable {
     /** Where the server listens; the port is the real one if any free one was asked for. */
     public InetSocketAddress address() {
         return server.address();
+    }
+
+    /** See {@link HttpServer#drain}. */
+    public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
+        server.drain(atLeast, atMost);
     }
 
     /** Stops listening and closes all connections; requests in work are interrupted. */

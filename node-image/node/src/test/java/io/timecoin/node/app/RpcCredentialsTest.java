@@ -113,6 +113,18 @@ class RpcCredentialsTest {
     }
 
     @Test
+    void onlyAPodOfTheOperatorDistrustsLoopback() throws Exception {
+        Map<String, String> pod =
+                Map.of("KUBERNETES_SERVICE_HOST", "10.0.0.1", "POD_NAME", "gold-0");
+        NodeConfig withToken =
+                node.setup(Map.of("rpc.tokenFile", tokens.resolve("token").toString())).config();
+
+        assertThat(NodeRole.of(withToken, pod)).isEqualTo(NodeRole.POD);
+        assertThat(NodeRole.of(withToken, Map.of())).isEqualTo(NodeRole.STANDALONE);
+        assertThat(NodeRole.of(node.setup(Map.of()).config(), pod)).isEqualTo(NodeRole.STANDALONE);
+    }
+
+    @Test
     void halfRenewedCertificateLeavesThePreviousOneInUse() throws Exception {
         install("pkcs1", "pkcs1");
         RpcCredentials credentials = node.setup(withTls()).rpcCredentials();

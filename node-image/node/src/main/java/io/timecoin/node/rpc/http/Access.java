@@ -25,8 +25,13 @@ import java.util.stream.Stream;
  * @param origins the web pages that may call beside the server's own, e.g. {@code https://wallet.example}; without a
  *     scheme
  *     those of every scheme
+ * @param trustsLoopback whether programs on this machine may use trusted routes without a credential
  */
-public record Access(List<BearerToken> credentials, ClientAccess clients, Set<String> origins) {
+public record Access(
+        List<BearerToken> credentials,
+        ClientAccess clients,
+        Set<String> origins,
+        boolean trustsLoopback) {
     private static final String FETCH_SITE = "sec-fetch-site";
 
     private static final String OFFERED_SECRET = "bearer.";
@@ -41,7 +46,7 @@ public record Access(List<BearerToken> credentials, ClientAccess clients, Set<St
 
     /** For administrators only. */
     public Access(List<BearerToken> credentials, Set<String> origins) {
-        this(credentials, ClientAccess.NONE, origins);
+        this(credentials, ClientAccess.NONE, origins, true);
     }
 
     /** Why a request to a route for this audience is refused, or nothing if it is welcome. */
@@ -65,7 +70,10 @@ public record Access(List<BearerToken> credentials, ClientAccess clients, Set<St
         if (presentsOneOf(clients.tokens().get(), request)) {
             return refusalOfClient(request, audience);
         }
-        boolean trusted = audience == Audience.TRUSTED && request.client().isLoopbackAddress();
+        boolean trusted =
+                trustsLoopback
+                        && audience == Audience.TRUSTED
+                        && request.client().isLoopbackAddress();
         return trusted ? Optional.empty() : Optional.of(unauthorized(fromPage));
     }
 

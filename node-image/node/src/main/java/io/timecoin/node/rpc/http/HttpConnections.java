@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
@@ -28,13 +29,30 @@ final class HttpConnections {
     /** Those without a request in work, the one that waits longest first. */
     private final LinkedHashSet<Channel> waiting = new LinkedHashSet<>();
 
-    /** Those with a request in work, by who may send it. */
-    private final Map<Channel, Audience> working = new HashMap<>();
+    /** Those with a request in work, by who may send it. Other threads read it. */
+    private final Map<Channel, Audience> working = new ConcurrentHashMap<>();
 
     private final Set<Channel> sockets = new HashSet<>();
 
+    private volatile boolean draining;
+
     HttpConnections(HttpLimits limits) {
         this.limits = limits;
+    }
+
+    /** Any thread may call it. */
+    void drain() {
+        draining = true;
+    }
+
+    /** Whether a connection is closed after its next answer. */
+    boolean isDraining() {
+        return draining;
+    }
+
+    /** Any thread may call it. */
+    boolean hasCallsInProgress() {
+        return inWork(EnumSet.of(Audience.TRUSTED, Audience.AUTHENTICATED)) > 0;
     }
 
     /** Takes in a new connection, which waits for its first request; false if every place is busy. */

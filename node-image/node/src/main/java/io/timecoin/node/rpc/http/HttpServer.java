@@ -17,6 +17,7 @@ import io.netty.handler.flow.FlowControlHandler;
 import io.timecoin.node.net.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,6 +32,8 @@ public final class HttpServer implements AutoCloseable {
     /** Longest wait for answers under way when the server closes, in milliseconds. */
     private static final long SHUTDOWN_MILLIS = 2_000;
 
+    private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(20);
+
     /** One read, in bytes. Pipelined requests are decoded ahead of their turn, so this bounds them. */
     private static final int READ_BYTES = 4_096;
 
@@ -43,12 +46,14 @@ public final class HttpServer implements AutoCloseable {
     private final EventLoopGroup loop;
     private final ExecutorService workers;
     private final MemoryBudget memory;
+    private final HttpConnections connections;
     private final Channel channel;
 
     private HttpServer(EventLoopGroup loop, ServerContext context, Channel channel) {
         this.loop = loop;
         this.workers = context.workers();
         this.memory = context.memory();
+        this.connections = context.connections();
         this.channel = channel;
     }
 
@@ -111,6 +116,21 @@ public final class HttpServer implements AutoCloseable {
     /** Bytes of requests and answers that are buffered for clients now. */
     public long bufferedBytes() {
         return memory.used();
+    }
+
+    /**
+     * From now on every answer closes its connection, so that clients reconnect to another node. The server keeps serving.
+     *
+     * @param atLeast how long to wait for a load balancer to stop sending requests
+     * @param atMost how long to wait in all, while requests are in progress
+     */
+    public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        connections.drain();
+        Thread.sleep(atLeast);
+        while (connections.hasCallsInProgress() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(DRAIN_POLL_INTERVAL);
+        }
     }
 
     /** Stops listening, interrupts the requests in work and closes all connections. */

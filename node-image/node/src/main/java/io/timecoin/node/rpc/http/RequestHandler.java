@@ -201,7 +201,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         if (state instanceof State.Answering answering && answering.number() == number) {
             memory.resize(response.body().length());
             connections.waits(context.channel());
-            send(context, encode(response));
+            FullHttpResponse encoded = encode(response);
+            HttpUtil.setKeepAlive(encoded, !connections.isDraining());
+            send(context, encoded);
         }
     }
 

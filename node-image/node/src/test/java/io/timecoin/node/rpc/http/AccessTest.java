@@ -37,6 +37,15 @@ class AccessTest {
     }
 
     @Test
+    void behindASidecarLoopbackNeedsTheTokenToo() throws Exception {
+        Access inPod = new Access(access.credentials(), ClientAccess.NONE, Set.of(), false);
+
+        assertThat(inPod.refusal(request("127.0.0.6", ""), Audience.TRUSTED)).isPresent();
+        assertThat(inPod.refusal(request("127.0.0.6", "Bearer " + SECRET), Audience.TRUSTED))
+                .isEmpty();
+    }
+
+    @Test
     void trustedRoutesAskNothingOfProgramsOnThisMachine() throws Exception {
         assertThat(access.refusal(request("127.0.0.1", ""), Audience.TRUSTED)).isEmpty();
         assertThat(access.refusal(request("::1", ""), Audience.TRUSTED)).isEmpty();
@@ -66,7 +75,8 @@ class AccessTest {
                 new Access(
                         List.of(),
                         new ClientAccess(() -> List.of(new BearerToken(SECRET)), false),
-                        Set.of());
+                        Set.of(),
+                        true);
 
         for (String address : List.of("127.0.0.1", "192.0.2.7")) {
             Request request = request(address, "Bearer " + SECRET);

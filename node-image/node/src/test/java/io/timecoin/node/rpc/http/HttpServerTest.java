@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,29 @@ class HttpServerTest {
             assertThat(client.answer()).startsWith("HTTP/1.1 200 OK").endsWith("hello");
             client.send("GET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(client.answer()).endsWith("hello");
+        }
+    }
+
+    @Test
+    void drainWaitsForTheCallInProgressAndClosesItsConnection() throws Exception {
+        try (RawClient client = new RawClient(server)) {
+            client.send("GET /work HTTP/1.1\r\nHost: x\r\n\r\n");
+            working.await();
+            FutureTask<Long> drained =
+                    new FutureTask<>(() -> {
+                        server.drain(Duration.ZERO, LONG);
+                        return released.getCount();
+                    });
+            Thread drain = Thread.ofPlatform().start(drained);
+            while (drain.isAlive() && drain.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+
+            released.countDown();
+
+            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("connection: close");
+            assertThat(client.closedByServer()).isTrue();
+            assertThat(drained.get()).as("calls that were still blocked").isZero();
         }
     }
 
