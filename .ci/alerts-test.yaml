@@ -242,6 +242,19 @@ tests:
             exp_annotations:
               summary: The TLS certificate of the RPC port expires within a week, or has expired
               action: Renew it. If the new one is in place, the log of the node says why it was refused.
+  - name: a forgotten promotion is reported, and a long soak is not
+    interval: 1m
+    input_series:
+      - {series: 'time_operator_condition{namespace="chain", network="held", type="RolloutComplete", reason="AwaitingPromotion"}', values: 1x1500}
+      - {series: 'time_operator_condition{namespace="chain", network="soaking", type="RolloutComplete", reason="Soaking"}', values: 1x1500}
+    alert_rule_test:
+      - eval_time: 24h10m
+        alertname: TimeRolloutAwaitingPromotion
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: chain, network: held}
+            exp_annotations:
+              summary: A rollout has waited for its promotion for a day
+              action: Run timenet promote, or revert the spec.
   - name: an overdue backup is reported, and a first one that is still to come is not
     interval: 1m
     input_series:

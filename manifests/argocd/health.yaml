@@ -26,7 +26,7 @@ data:
     end
     if holds("Reconciling") then
       local reason = conditions.Reconciling.reason
-      if status.phase == "Paused" or reason == "OutsideWindow" then
+      if status.phase == "Paused" or reason == "OutsideWindow" or reason == "AwaitingPromotion" then
         return health("Suspended", "Reconciling")
       end
       return health("Progressing", "Reconciling")

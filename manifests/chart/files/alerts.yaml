@@ -164,6 +164,14 @@ spec:
           annotations:
             summary: "A rollout failed: it was taken back, or waits for a person"
             action: kubectl describe tnet tells which gate failed, and why.
+        - alert: TimeRolloutAwaitingPromotion
+          # Scaling and the next release wait behind it.
+          expr: max by (namespace, network) (time_operator_condition{type="RolloutComplete", reason="AwaitingPromotion"})
+          for: 1d
+          labels: {severity: warning}
+          annotations:
+            summary: A rollout has waited for its promotion for a day
+            action: Run timenet promote, or revert the spec.
         - alert: TimeOperatorAbsent
           # The other alerts of this group go silent with the operator. The PodMonitor names the job NAMESPACE/time-operator.
           expr: absent(up{job=~"(.+/)?time-operator"} == 1)

@@ -16,31 +16,24 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.phase
       name: PHASE
-      priority: 0
       type: string
     - jsonPath: .status.version
       name: VERSION
-      priority: 0
       type: string
     - jsonPath: .status.masternodes.summary
       name: NODES
-      priority: 0
       type: string
     - jsonPath: .status.connections.summary
       name: HANDSHAKES
-      priority: 0
       type: string
     - jsonPath: .status.chain.height
       name: HEIGHT
-      priority: 0
       type: integer
     - jsonPath: .status.rollout.summary
       name: ROLLOUT
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
-      priority: 0
       type: date
     - jsonPath: .spec.image
       name: IMAGE
@@ -1664,6 +1657,15 @@ spec:
                     maxLength: 20
                     pattern: ^([0-9]{1,6}([.][0-9]{1,3})? ?(ms|s|m|h) ?){1,4}$
                     type: string
+                  promotion:
+                    default: Automatic
+                    description: 'Automatic: continue after the soak. Manual: hold
+                      at the canaries until timenet promote, or the annotation time-coin.io/promote,
+                      names the revision.'
+                    enum:
+                    - Automatic
+                    - Manual
+                    type: string
                   reserve:
                     description: 'Masternodes held in reserve for an unrelated failure.
                       Default: 1 if the fault tolerance is at least 6, otherwise 0.'
@@ -1674,6 +1676,13 @@ spec:
                     description: Any new value rolls out the same spec again, to restart
                       the masternodes or retry a failed revision.
                     maxLength: 64
+                    type: string
+                  soak:
+                    default: 0s
+                    description: How long the rollout holds after its canaries have
+                      passed, while the gates keep running.
+                    maxLength: 20
+                    pattern: ^([0-9]{1,6}([.][0-9]{1,3})? ?(ms|s|m|h) ?){1,4}$
                     type: string
                   strategy:
                     default: Parallel
@@ -1750,6 +1759,12 @@ spec:
                   rule: duration(self.progressDeadline.replace(' ', '')) >= duration('1s')
                     && duration(self.progressDeadline.replace(' ', '')) > duration(self.gates.handshakes.stableFor.replace('
                     ', ''))
+                - fieldPath: .canary
+                  message: 'soak and promotion: Manual hold a rollout at its canaries:
+                    set canary to 1 or more, and a strategy other than AllAtOnce'
+                  rule: ((!has(self.promotion) || self.promotion == 'Automatic') &&
+                    (!has(self.soak) || duration(self.soak.replace(' ', '')) == duration('0s')))
+                    || (self.canary >= 1 && self.strategy != 'AllAtOnce')
               rpc:
                 default:
                   service:
@@ -2386,6 +2401,46 @@ spec:
                   from:
                     description: Image that ran when the rollout began.
                     type: string
+                  gates:
+                    description: Results of the gates at the last sample of the current
+                      wave.
+                    items:
+                      properties:
+                        message:
+                          description: 'Why it does not pass: the masternode, and
+                            the measured and required values.'
+                          type: string
+                        name:
+                          description: Name of the gate, such as handshakes.
+                          type: string
+                        passed:
+                          description: Whether the gate passes.
+                          type: boolean
+                      required:
+                      - name
+                      type: object
+                    type: array
+                  hold:
+                    description: The hold at the canaries, once it has begun.
+                    properties:
+                      promotedAt:
+                        description: When the rollout continued.
+                        format: date-time
+                        type: string
+                      since:
+                        description: When the hold began, plus the time in which the
+                          rollout was paused.
+                        format: date-time
+                        type: string
+                      soakUntil:
+                        description: When the soak ends. Time in which the rollout
+                          is paused does not count.
+                        format: date-time
+                        type: string
+                    required:
+                    - since
+                    - soakUntil
+                    type: object
                   image:
                     description: Image of the revision.
                     type: string
@@ -2405,6 +2460,10 @@ spec:
                   sampledAt:
                     description: Time of the last sample that counted.
                     format: date-time
+                    type: string
+                  stalePromotion:
+                    description: Value that the annotation time-coin.io/promote had
+                      before this rollout began. It does not promote this rollout.
                     type: string
                   startedAt:
                     description: When the rollout began.

@@ -3,6 +3,7 @@ package io.timecoin.crds;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -63,6 +64,10 @@ final class CrdGeneration {
                     .sort(
                             Comparator.comparingInt((CustomResourceColumnDefinition column) ->
                                     COLUMNS.indexOf(column.getName())));
+            // The API server omits a priority of 0, which Argo CD then shows as a difference.
+            version.getAdditionalPrinterColumns().stream()
+                    .filter(column -> Integer.valueOf(0).equals(column.getPriority()))
+                    .forEach(column -> column.setPriority(null));
             JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
             root.setDescription(
                     "A network of TIME Coin masternodes: what it should be, and what was seen of it.");
@@ -74,6 +79,10 @@ final class CrdGeneration {
                     .setDefault(
                             JsonNodeFactory.instance.objectNode().put("observedGeneration", -1));
             JSONSchemaProps spec = requireNonNull(root.getProperties().get("spec"));
+            // The released default stays as it is; the API server adds the defaults of newer
+            // fields.
+            ((ObjectNode) requireNonNull(spec.getProperties().get("rollout")).getDefault())
+                    .remove(List.of("soak", "promotion"));
             JSONSchemaProps pools = requireNonNull(spec.getProperties().get("masternodes"));
             mergeByName(pools);
             Map<String, JSONSchemaProps> pool = pools.getItems().getSchema().getProperties();

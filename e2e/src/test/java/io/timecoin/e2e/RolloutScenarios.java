@@ -31,14 +31,16 @@ abstract class RolloutScenarios {
     @Test
     void anUpgradeUnderLoadSurvivesItsSupervisorAndIsRolledBackOnRequest() throws Exception {
         long before = nodes.getFirst().height();
-        Path upgraded = sameFileWithImage("time-node:1.2.1");
+        Path upgraded = sameFileWithImageAndHold("time-node:1.2.1");
 
         Load.during(
                 timenet.start(Load.arguments(20)),
                 () -> {
                     startAnUpgradeAndKillTheSupervisor();
                     assertThat(timenet.run("up", upgraded.toString()).succeeded().output())
-                            .contains("RolloutComplete");
+                            .contains("RolloutHeld", "timenet promote");
+                    assertThat(timenet.run("promote").succeeded().output())
+                            .contains("RolloutPromoted", "RolloutComplete");
                 });
 
         assertThat(nodes).allSatisfy(node -> assertThat(node.version()).isEqualTo("1.2.1"));
@@ -90,8 +92,13 @@ abstract class RolloutScenarios {
         return Optional.ofNullable(timenet.status().getStatus()).orElseThrow();
     }
 
-    private Path sameFileWithImage(String image) throws IOException {
-        String file = Files.readString(timenet.testnet()).replace("time-node:1.2.0", image);
+    private Path sameFileWithImageAndHold(String image) throws IOException {
+        String file =
+                Files.readString(timenet.testnet())
+                        .replace("time-node:1.2.0", image)
+                        .replace(
+                                "  rollout:\n",
+                                "  rollout:\n    canary: 1\n    promotion: Manual\n");
         return Files.writeString(timenet.file("changed.yaml"), file);
     }
 

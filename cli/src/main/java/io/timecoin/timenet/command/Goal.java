@@ -9,6 +9,7 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.pass.Promotions;
 import io.timecoin.timenet.output.StatusLines;
 import java.time.Instant;
 import java.util.Optional;
@@ -84,7 +85,9 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
         Optional<Condition> waiting =
                 condition(status, "RolloutComplete")
                         .filter(one ->
-                                Set.of("OutsideWindow", "QuorumLost").contains(one.getReason()));
+                                Set.of("OutsideWindow", "QuorumLost").contains(one.getReason())
+                                        || (one.getReason().equals("AwaitingPromotion")
+                                                && !isPromoted(desired, status)));
         if (waiting.isPresent()) {
             return waiting.map(Condition::getMessage).map(Outcome.Held::new);
         }
@@ -93,6 +96,13 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
                         rollout.step() != RolloutStep.ROLLED_BACK
                                 || scaled(desired, status).isPresent())
                 .map(_ -> new Outcome.Failed(StatusLines.failure(status)));
+    }
+
+    /** An annotation changes no generation, so the status may not show it yet. */
+    private static boolean isPromoted(TimeNetwork desired, TimeNetworkStatus status) {
+        RolloutStatus rollout = status.rollout();
+        return rollout != null
+                && Promotions.isPromoted(rollout, desired.getMetadata().getAnnotations());
     }
 
     private boolean isKnown(RolloutStatus rollout) {

@@ -68,6 +68,7 @@ public final class TimenetCommand {
                                 new Status(machine),
                                 new ShowConsole(machine),
                                 new Upgrade(machine),
+                                new Promote(machine),
                                 new Rollback(machine),
                                 new Recover(machine),
                                 new Logs(machine),

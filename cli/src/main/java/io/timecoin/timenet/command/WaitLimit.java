@@ -2,6 +2,7 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.pass.Promotions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
  * How long a command waits for a rollout or for scaling.
  *
  * @param isFixed whether the user chose the time; otherwise the command also waits for the rollout's own deadlines, which
- *     lie further ahead with long block intervals or a genesis in the future, and for each step of scaling
+ *     lie further ahead with long block intervals or a genesis in the future, for its soak, and for each step of scaling
  */
 record WaitLimit(Duration time, boolean isFixed) {
 
@@ -32,7 +33,12 @@ record WaitLimit(Duration time, boolean isFixed) {
                         .map(deadline -> deadline.plus(AFTER_DEADLINE));
         Optional<Instant> scaling =
                 Optional.ofNullable(status.scaling()).map(step -> step.since().plus(SCALING_STEP));
-        return Stream.concat(rollout.stream(), scaling.stream())
+        Optional<Instant> soak =
+                Optional.ofNullable(status.rollout())
+                        .flatMap(Promotions::hold)
+                        .map(hold -> hold.soakUntil().plus(AFTER_DEADLINE));
+        return Stream.of(rollout, scaling, soak)
+                .flatMap(Optional::stream)
                 .filter(later -> !isFixed && later.isAfter(before))
                 .max(Comparator.naturalOrder())
                 .orElse(before);

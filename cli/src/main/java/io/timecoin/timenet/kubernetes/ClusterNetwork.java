@@ -1,8 +1,12 @@
 package io.timecoin.timenet.kubernetes;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.machine.Machine;
@@ -178,6 +182,16 @@ record ClusterNetwork(
                     known.setSpec(wanted.getSpec());
                     return known;
                 });
+    }
+
+    @Override
+    public void annotate(String key, String value) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations").put(key, value);
+        client.resources(TimeNetwork.class)
+                .inNamespace(namespace)
+                .withName(name)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
     }
 
     @Override

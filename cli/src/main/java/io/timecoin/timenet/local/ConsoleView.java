@@ -15,6 +15,7 @@ import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.PreviousImage;
+import io.timecoin.operator.rollout.pass.Promotions;
 import io.timecoin.timenet.place.Documents;
 import java.io.IOException;
 import java.util.List;
@@ -72,8 +73,16 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
         return switch (change) {
             case PAUSE -> documents.withPaused(desired, true);
             case GO_ON -> documents.withPaused(desired, false);
+            case PROMOTE -> documents.withAnnotation(desired, Promotions.ANNOTATION, promotion());
             case ROLL_BACK -> documents.withImage(desired, previousImage(desired));
         };
+    }
+
+    private String promotion() {
+        return Optional.ofNullable(network.status().rollout())
+                .filter(rollout -> Promotions.hold(rollout).isPresent())
+                .map(Promotions::valueFor)
+                .orElseThrow(() -> CommandException.notFound(Promotions.NOTHING_HELD));
     }
 
     private String previousImage(TimeNetwork desired) {

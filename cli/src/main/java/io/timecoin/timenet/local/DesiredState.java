@@ -5,14 +5,17 @@ import io.timecoin.cli.machine.NetworkFolder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.operator.rollout.pass.Departures;
+import io.timecoin.operator.rollout.pass.Promotions;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes down what is wanted of a network, as an API server would: with a generation that counts the changes. */
 record DesiredState(Machine machine, NetworkFolder network) {
     /**
-     * Stores the wanted network if its spec or its forced removal differs from the stored one.
+     * Stores the wanted network if its spec, or an annotation that rollouts read, differs from the stored one.
      *
      * @return true if it differs
      */
@@ -21,7 +24,7 @@ record DesiredState(Machine machine, NetworkFolder network) {
         boolean changed =
                 old.isEmpty()
                         || !sameSpec(old.get(), wanted)
-                        || !forced(old.get()).equals(forced(wanted));
+                        || !requests(old.get()).equals(requests(wanted));
         if (changed) {
             wanted.getMetadata().setName(network.name());
             wanted.getMetadata().setGeneration(old.map(DesiredState::generation).orElse(0L) + 1);
@@ -38,8 +41,10 @@ record DesiredState(Machine machine, NetworkFolder network) {
         return changed;
     }
 
-    private static String forced(TimeNetwork network) {
-        return network.getMetadata().getAnnotations().getOrDefault(Departures.FORCE, "");
+    private static List<String> requests(TimeNetwork network) {
+        return Stream.of(Departures.FORCE, Promotions.ANNOTATION)
+                .map(key -> network.getMetadata().getAnnotations().getOrDefault(key, ""))
+                .toList();
     }
 
     /** The generation that is stored. */

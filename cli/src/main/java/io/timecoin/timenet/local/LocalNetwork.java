@@ -23,6 +23,7 @@ import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.pass.Hibernation;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.load.Funds;
+import io.timecoin.timenet.place.Documents;
 import io.timecoin.timenet.place.NetworkAccess;
 import io.timecoin.timenet.place.PlacedNetwork;
 import io.timecoin.timenet.place.RunningNodes;
@@ -185,6 +186,11 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
             new SupervisorProcess(folder).ensure(machine);
             new DesiredState(machine, folder).store(wanted);
         }
+    }
+
+    @Override
+    public void annotate(String key, String value) throws IOException {
+        change(new Documents().withAnnotation(desired(), key, value));
     }
 
     @Override

@@ -4,9 +4,9 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.cli.Screen;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
+import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.status.Troubles;
 import io.timecoin.operator.rollout.text.Words;
 import java.time.Duration;
@@ -88,28 +88,20 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
                 "",
                 "rollout",
                 "%s for %s, %s%s".formatted(image, span(rollout.startedAt()), summary, wave));
+        if (!rollout.gates().isEmpty()) {
+            page.add("", "gates", gates(rollout.gates()));
+        }
         Optional.ofNullable(rollout.waitingFor())
-                .ifPresent(what -> {
-                    gates(what).ifPresent(held -> page.add("", "gates", held));
-                    page.add("", "waits for", what);
-                });
+                .ifPresent(what -> page.add("", "waits for", what));
     }
 
-    /** The rollout names the first gate that does not hold, so those before it do. */
-    private static Optional<String> gates(String waitingFor) {
-        List<String> all = Stream.of(GateName.values()).map(GateName::text).toList();
-        return all.stream()
-                .filter(gate -> waitingFor.startsWith(gate + ":"))
-                .findFirst()
-                .map(all::indexOf)
-                .map(held ->
-                        held == 0
-                                ? "none of %d holds yet".formatted(all.size())
-                                : "%d of %d hold: %s"
-                                        .formatted(
-                                                held,
-                                                all.size(),
-                                                String.join(", ", all.subList(0, held))));
+    private static String gates(List<GateStatus> all) {
+        List<String> passed =
+                all.stream().filter(GateStatus::passed).map(GateStatus::name).toList();
+        return passed.isEmpty()
+                ? "none of %d holds yet".formatted(all.size())
+                : "%d of %d hold: %s"
+                        .formatted(passed.size(), all.size(), String.join(", ", passed));
     }
 
     static boolean goesOn(RolloutStatus rollout) {

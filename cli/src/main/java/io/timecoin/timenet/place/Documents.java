@@ -126,6 +126,13 @@ public final class Documents {
         return accepted("spec.endorse", checker.checkUpdate(network, tree));
     }
 
+    /** The same network with one more annotation. */
+    public TimeNetwork withAnnotation(TimeNetwork network, String key, String value) {
+        JsonNode tree = TimeNetworkCodec.toTree(network);
+        tree.withObject("/metadata/annotations").put(key, value);
+        return accepted(key, checker.checkUpdate(network, tree));
+    }
+
     /** The same network with its rollouts held, or not. */
     public TimeNetwork withPaused(TimeNetwork network, boolean paused) {
         JsonNode tree = TimeNetworkCodec.toTree(network);

@@ -84,6 +84,9 @@ public interface PlacedNetwork {
     /** Wants the network to be like this; the caller has checked it. */
     void change(TimeNetwork wanted) throws IOException;
 
+    /** Sets one annotation of the network. */
+    void annotate(String key, String value) throws IOException;
+
     /**
      * Shows the log of a masternode.
      *

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.cli.Screen;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
+import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -31,7 +32,7 @@ class NetworkScreenTest {
                         "blocks     height 120, the last 4 s ago, quorum 3 of 4, missed slots 0",
                         "connected  5 of 6 pairs; not node-0 with node-2",
                         "rollout    time-node:1.0.0 to time-node:1.0.1 for 35 s, wave 2/4: node-1",
-                        "gates      2 of 8 hold: version, handshakes",
+                        "gates      2 of 3 hold: version, agreement",
                         "waits for  ready: node-1 has height 100 of 120",
                         "",
                         "NODE    VERSION  STATE    HEIGHT  SIGNED  PEERS",
@@ -133,6 +134,14 @@ class NetworkScreenTest {
                                 .from("time-node:1.0.0")
                                 .summary("wave 2/4")
                                 .upgrading(List.of("node-1"))
+                                .gates(
+                                        List.of(
+                                                new GateStatus("version", true, null),
+                                                new GateStatus(
+                                                        "ready",
+                                                        false,
+                                                        "node-1 has height 100 of 120"),
+                                                new GateStatus("agreement", true, null)))
                                 .waitingFor("ready: node-1 has height 100 of 120")
                                 .build())
                 .members(members(masternodes))

@@ -133,17 +133,19 @@ class RolloutIT {
     }
 
     private void upgradeAndKillTheOperator() {
-        try (RunningCommand upgrade =
-                timenet.start(network.withOptions("upgrade", "--image", Images.NEXT_NODE))) {
+        network.patch("{\"spec\":{\"rollout\":{\"canary\":1,\"promotion\":\"Manual\"}}}");
+        assertThat(run("upgrade", "--image", Images.NEXT_NODE).succeeded().output())
+                .contains("WaveStarted: wave 1 of 4", "timenet promote");
+        try (RunningCommand upgrade = timenet.start(network.withOptions("promote"))) {
             network.await(
                     "in its second wave",
                     status -> status.rollout() != null && status.rollout().wave() == 2);
             killOperators();
 
             assertThat(upgrade.finish().succeeded().output())
-                    .contains(
-                            "WaveStarted: wave 1 of 4", "all masternodes run " + Images.NEXT_NODE);
+                    .contains("all masternodes run " + Images.NEXT_NODE);
         }
+        network.patch("{\"spec\":{\"rollout\":{\"canary\":0,\"promotion\":\"Automatic\"}}}");
     }
 
     private void killOperators() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.console.network.NetworkChange;
+import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
@@ -231,7 +232,7 @@ class ConsoleTest {
     }
 
     @Test
-    void gatesBeforeTheOneThatIsWaitedForHold() throws IOException {
+    void gatesAreShownAsTheStatusListsThem() throws IOException {
         network.status =
                 TimeNetworkStatus.builder()
                         .phase(Phase.ROLLING_OUT)
@@ -242,6 +243,14 @@ class ConsoleTest {
                                                 RolloutStep.UPGRADING,
                                                 Instant.EPOCH)
                                         .upgrading(List.of("gold-01"))
+                                        .gates(
+                                                List.of(
+                                                        new GateStatus("version", true, null),
+                                                        new GateStatus(
+                                                                "ready",
+                                                                false,
+                                                                "gold-01 is not ready"),
+                                                        new GateStatus("agreement", true, null)))
                                         .waitingFor("ready: gold-01 is not ready")
                                         .build())
                         .build();
@@ -250,7 +259,7 @@ class ConsoleTest {
 
         assertThat(page.path("gates").findValuesAsText("holds"))
                 .containsExactly(
-                        "true", "true", "false", "false", "false", "false", "false", "false");
+                        "true", "false", "false", "false", "false", "false", "false", "true");
         assertThat(page.at("/gates/2/waitsFor").asText()).isEqualTo("gold-01 is not ready");
         assertThat(page.path("masternodes").findValuesAsText("state"))
                 .containsExactly("to come", "in work", "to come");

@@ -31,6 +31,12 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".progressDeadline",
         message =
                 "progressDeadline must be 1s or more and longer than gates.handshakes.stableFor: no wave could pass")
+@ValidationRule(
+        value =
+                "((!has(self.promotion) || self.promotion == 'Automatic') && (!has(self.soak) || duration(self.soak.replace(' ', '')) == duration('0s'))) || (self.canary >= 1 && self.strategy != 'AllAtOnce')",
+        fieldPath = ".canary",
+        message =
+                "soak and promotion: Manual hold a rollout at its canaries: set canary to 1 or more, and a strategy other than AllAtOnce")
 public record RolloutSpec(
         @JsonPropertyDescription(
                         "Wave size. Parallel: as many masternodes as the quorum allows. OneByOne: one. AllAtOnce: all, which halts the chain meanwhile.")
@@ -76,7 +82,17 @@ public record RolloutSpec(
                 Integer historyLimit,
         @JsonPropertyDescription(
                         "Maintenance window in which waves may start. Ignored by rollbacks, on a halted chain, and by changes that stop no live masternode. Default: any time.")
-                @Nullable WindowSpec window) {
+                @Nullable WindowSpec window,
+        @JsonPropertyDescription(
+                        "How long the rollout holds after its canaries have passed, while the gates keep running.")
+                @Default("0s")
+                @Size(max = TimeSpan.MAX_LENGTH)
+                @Pattern(TimeSpan.PATTERN)
+                TimeSpan soak,
+        @JsonPropertyDescription(
+                        "Automatic: continue after the soak. Manual: hold at the canaries until timenet promote, or the annotation time-coin.io/promote, names the revision.")
+                @Default("Automatic")
+                Promotion promotion) {
 
     /** What stands where nothing is written. */
     public static final RolloutSpec DEFAULT = Defaults.of(RolloutSpec.class);
@@ -88,6 +104,37 @@ public record RolloutSpec(
         progressDeadline = requireNonNullElse(progressDeadline, TimeSpan.ofSeconds(600));
         onFailure = requireNonNullElse(onFailure, FailureAction.ROLLBACK);
         historyLimit = requireNonNullElse(historyLimit, 10);
+        soak = requireNonNullElse(soak, TimeSpan.ofSeconds(0));
+        promotion = requireNonNullElse(promotion, Promotion.AUTOMATIC);
+    }
+
+    /** Rollouts that do not hold at their canaries. */
+    public RolloutSpec(
+            RolloutStrategy strategy,
+            MaxUnavailable maxUnavailable,
+            @Nullable Integer reserve,
+            int canary,
+            GatesSpec gates,
+            TimeSpan progressDeadline,
+            FailureAction onFailure,
+            boolean paused,
+            @Nullable String restartAt,
+            Integer historyLimit,
+            @Nullable WindowSpec window) {
+        this(
+                strategy,
+                maxUnavailable,
+                reserve,
+                canary,
+                gates,
+                progressDeadline,
+                onFailure,
+                paused,
+                restartAt,
+                historyLimit,
+                window,
+                TimeSpan.ofSeconds(0),
+                Promotion.AUTOMATIC);
     }
 
     /** Rollouts at any time. */

@@ -53,7 +53,14 @@ public record RolloutStatus(
                 @SchemaFrom(type = String.class)
                 @Nullable Instant finalizedAt,
         @JsonPropertyDescription("Summary of the rollout, such as wave 2/4.")
-                @Nullable String summary) {
+                @Nullable String summary,
+        @JsonPropertyDescription("Results of the gates at the last sample of the current wave.")
+                List<GateStatus> gates,
+        @JsonPropertyDescription("The hold at the canaries, once it has begun.")
+                @Nullable HoldStatus hold,
+        @JsonPropertyDescription(
+                        "Value that the annotation time-coin.io/promote had before this rollout began. It does not promote this rollout.")
+                @Nullable String stalePromotion) {
 
     public RolloutStatus {
         requireNonNull(revision, "status.rollout.revision");
@@ -62,6 +69,59 @@ public record RolloutStatus(
         requireNonNull(startedAt, "status.rollout.startedAt");
         upgrading = upgrading == null ? List.of() : List.copyOf(upgrading);
         excused = excused == null ? List.of() : List.copyOf(excused);
+        gates = gates == null ? List.of() : List.copyOf(gates);
+    }
+
+    /** A rollout without gate results or a hold. */
+    public RolloutStatus(
+            String revision,
+            String image,
+            @Nullable String from,
+            @Nullable RolloutStrategy strategy,
+            RolloutStep step,
+            int wave,
+            int waves,
+            List<String> upgrading,
+            List<String> excused,
+            @Nullable String waitingFor,
+            int passes,
+            @Nullable Instant sampledAt,
+            @Nullable GateBaseline baseline,
+            long missedSlots,
+            @Nullable String failure,
+            Instant startedAt,
+            @Nullable Instant waveStartedAt,
+            @Nullable Instant deadlineAt,
+            @Nullable Instant pausedAt,
+            @Nullable Instant completedAt,
+            @Nullable Instant finalizedAt,
+            @Nullable String summary) {
+        this(
+                revision,
+                image,
+                from,
+                strategy,
+                step,
+                wave,
+                waves,
+                upgrading,
+                excused,
+                waitingFor,
+                passes,
+                sampledAt,
+                baseline,
+                missedSlots,
+                failure,
+                startedAt,
+                waveStartedAt,
+                deadlineAt,
+                pausedAt,
+                completedAt,
+                finalizedAt,
+                summary,
+                List.of(),
+                null,
+                null);
     }
 
     /** A builder of a rollout that begins. */
@@ -90,7 +150,10 @@ public record RolloutStatus(
                 .pausedAt(pausedAt)
                 .completedAt(completedAt)
                 .finalizedAt(finalizedAt)
-                .summary(summary);
+                .summary(summary)
+                .gates(gates)
+                .hold(hold)
+                .stalePromotion(stalePromotion);
     }
 
     /** Sets some of the many fields of a RolloutStatus. */
@@ -117,6 +180,9 @@ public record RolloutStatus(
         private @Nullable Instant completedAt;
         private @Nullable Instant finalizedAt;
         private @Nullable String summary;
+        private List<GateStatus> gates = List.of();
+        private @Nullable HoldStatus hold;
+        private @Nullable String stalePromotion;
 
         private Builder(String revision, String image, RolloutStep step, Instant startedAt) {
             this.revision = revision;
@@ -220,6 +286,21 @@ public record RolloutStatus(
             return this;
         }
 
+        public Builder gates(List<GateStatus> gates) {
+            this.gates = gates;
+            return this;
+        }
+
+        public Builder hold(@Nullable HoldStatus hold) {
+            this.hold = hold;
+            return this;
+        }
+
+        public Builder stalePromotion(@Nullable String stalePromotion) {
+            this.stalePromotion = stalePromotion;
+            return this;
+        }
+
         public RolloutStatus build() {
             return new RolloutStatus(
                     revision,
@@ -243,7 +324,10 @@ public record RolloutStatus(
                     pausedAt,
                     completedAt,
                     finalizedAt,
-                    summary);
+                    summary,
+                    gates,
+                    hold,
+                    stalePromotion);
         }
     }
 }

@@ -9,6 +9,8 @@ public enum NetworkChange {
     PAUSE("pause"),
     /** A paused rollout goes on. */
     GO_ON("go-on"),
+    /** A rollout that holds at its canaries continues. */
+    PROMOTE("promote"),
     /** The last change of the image is taken back. */
     ROLL_BACK("roll-back");
 

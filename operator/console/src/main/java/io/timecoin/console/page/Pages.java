@@ -61,7 +61,8 @@ public record Pages(WatchedNetwork network, Looks looks, SampleHistory history) 
                         : Optional.empty();
         if (change.isEmpty()) {
             return Answer.error(
-                    404, "POST to /rollout/pause, /rollout/go-on or /rollout/roll-back");
+                    404,
+                    "POST to /rollout/pause, /rollout/go-on, /rollout/promote or /rollout/roll-back");
         }
         try {
             network.change(change.get());

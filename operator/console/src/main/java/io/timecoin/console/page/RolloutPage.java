@@ -1,14 +1,15 @@
 package io.timecoin.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.console.network.Look;
+import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.gates.GateName;
+import io.timecoin.operator.rollout.pass.Promotions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +35,7 @@ final class RolloutPage {
         ObjectNode json = Overview.header(look);
         Optional<RolloutStatus> rollout = Optional.ofNullable(look.status().rollout());
         json.put("goesOn", rollout.filter(one -> one.completedAt() == null).isPresent());
+        json.put("held", rollout.flatMap(Promotions::hold).isPresent());
         ArrayNode masternodes = json.putArray("masternodes");
         ArrayNode gates = json.putArray("gates");
         rollout.ifPresent(known -> {
@@ -91,20 +93,19 @@ final class RolloutPage {
                 .find();
     }
 
-    /** The rollout names the first gate that does not hold, so those before it do. */
     private static void gates(RolloutStatus rollout, ArrayNode list) {
-        String waitingFor = Objects.requireNonNullElse(rollout.waitingFor(), "");
-        List<GateName> all = List.of(GateName.values());
-        Optional<GateName> open =
-                all.stream().filter(gate -> waitingFor.startsWith(gate.text() + ":")).findFirst();
-        boolean over = rollout.step() == RolloutStep.COMPLETE;
-        for (GateName gate : all) {
-            boolean holds = over || open.filter(first -> gate.compareTo(first) < 0).isPresent();
-            JsonNode waits =
-                    open.filter(gate::equals).isPresent()
-                            ? list.textNode(waitingFor.substring(gate.text().length() + 1).strip())
-                            : list.textNode("");
-            list.addObject().put("name", gate.text()).put("holds", holds).set("waitsFor", waits);
+        for (GateName gate : GateName.values()) {
+            Optional<GateStatus> result =
+                    rollout.gates().stream()
+                            .filter(one -> one.name().equals(gate.text()))
+                            .findFirst();
+            list.addObject()
+                    .put("name", gate.text())
+                    .put(
+                            "holds",
+                            result.map(GateStatus::passed)
+                                    .orElse(rollout.step() == RolloutStep.COMPLETE))
+                    .put("waitsFor", result.map(GateStatus::message).orElse(""));
         }
     }
 }

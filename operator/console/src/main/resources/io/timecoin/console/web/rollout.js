@@ -29,7 +29,7 @@ async function failureOf(what, key) {
 
 function buttons(page, key, redraw) {
   if (!key) {
-    return html`<p class="quiet">To pause or roll back a rollout here, open the address that <code>timenet console</code> prints.</p>`;
+    return html`<p class="quiet">To pause, promote or roll back a rollout here, open the address that <code>timenet console</code> prints.</p>`;
   }
   const paused = page.spec.rollout?.paused;
   const back = page.status.stable && page.status.stable.image !== page.spec.image || page.status.history?.length > 1;
@@ -37,16 +37,18 @@ function buttons(page, key, redraw) {
     ${paused
       ? html`<button id="go-on" @click=${() => change("go-on", key, redraw)}>Resume</button>`
       : html`<button id="pause" @click=${() => change("pause", key, redraw)}>Pause</button>`}
+    ${page.held ? html`<button id="promote" @click=${() =>
+      confirm("Continue the rollout to every masternode?") && change("promote", key, redraw)}>Promote</button>` : ""}
     <button id="roll-back" ?disabled=${!back} @click=${() =>
       confirm("Roll back the last image change on every masternode?") && change("roll-back", key, redraw)}>Roll back</button>
     <span role="status">${asked}</span></p>`;
 }
 
-function summary({status, spec}) {
+function summary({status, spec, held}) {
   const {rollout} = status;
   return html`<dl class="facts">
     ${fact("Image", html`<span id="image">${rollout.image}</span>`, rollout.from && rollout.from !== rollout.image ? `after ${rollout.from}` : "")}
-    ${fact("State", html`<span id="step">${rollout.step}</span>`, rollout.completedAt ? ago(rollout.completedAt) : spec.rollout?.paused ? "paused manually" : "")}
+    ${fact("State", html`<span id="step">${rollout.step}</span>`, rollout.completedAt ? ago(rollout.completedAt) : spec.rollout?.paused ? "paused manually" : held ? `held at the canaries; waits for ${rollout.waitingFor}` : "")}
     ${fact("Wave", `${rollout.wave} of ${rollout.waves}`, rollout.completedAt ? "" : rollout.upgrading?.join(", ") ?? "")}
     ${fact("Blocks", html`<span id="height">${status.chain?.height ?? "–"}</span>`, status.chain?.advancedAt ? `the last ${ago(status.chain.advancedAt)}` : "")}
     ${fact("Missed slots", rollout.missedSlots ?? 0, "since it began")}
@@ -58,7 +60,7 @@ const gates = list => html`
   <h2>Gates of the wave</h2>
   <ol class="gates" aria-label="Gates of the wave">${list.map(gate => html`
     <li class=${gate.holds ? "holds" : gate.waitsFor ? "waits" : "open"}>
-      <b>${gate.name}</b> ${gate.holds ? "holds" : gate.waitsFor || "comes after"}</li>`)}</ol>`;
+      <b>${gate.name}</b> ${gate.holds ? "holds" : gate.waitsFor || "not measured yet"}</li>`)}</ol>`;
 
 const STATES = {"done": "good", "in work": "busy", "to come": "idle", "as before": "idle"};
 

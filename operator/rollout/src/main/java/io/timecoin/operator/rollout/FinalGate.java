@@ -45,7 +45,7 @@ final class FinalGate {
         if (keepSamples) {
             return new Transition.Look();
         }
-        pass.change(next -> next.passes(0).sampledAt(null).baseline(null));
+        pass.change(next -> next.passes(0).sampledAt(null).baseline(null).gates(List.of()));
         return pass.waitFor("gates of the whole network");
     }
 

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.Promotion;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
@@ -15,6 +16,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.network.Roster;
 import io.timecoin.operator.rollout.pass.Admittance;
 import io.timecoin.operator.rollout.pass.Departures;
+import io.timecoin.operator.rollout.pass.Promotions;
 import io.timecoin.operator.rollout.pass.RolloutInput;
 import io.timecoin.operator.rollout.pass.RolloutPass;
 import io.timecoin.operator.rollout.pass.Sleepers;
@@ -163,9 +165,25 @@ public final class Forecast {
                 scaling.stream()
                         .map(expected -> usual(expected.step()))
                         .reduce(Duration.ZERO, Duration::plus);
-        return Optional.of(rollout.plus(steps))
+        Duration soak =
+                holdsAtCanaries() ? pass.input().spec().rollout().soak().duration() : Duration.ZERO;
+        return Optional.of(rollout.plus(steps).plus(soak))
                 .filter(Duration::isPositive)
                 .map(time -> new ChangePlan.Estimate(time, measured.isPresent()));
+    }
+
+    private boolean holdsAtCanaries() {
+        boolean isPast =
+                pass.active()
+                        .filter(rollout -> rollout.revision().equals(pass.input().desired().id()))
+                        .filter(rollout ->
+                                pass.isRollback()
+                                        || (rollout.hold() != null
+                                                && Promotions.hold(rollout).isEmpty()))
+                        .isPresent();
+        return !prospect.waves().isEmpty()
+                && !isPast
+                && CanaryHold.applies(pass, prospect.strategy());
     }
 
     /** What a wave took in the last rollout that went well, its part of the final gate included. */
@@ -211,6 +229,9 @@ public final class Forecast {
             held.add("spec.rollout.paused holds everything until it becomes false");
         }
         held.addAll(sleepers.words());
+        if (holdsAtCanaries() && pass.input().spec().rollout().promotion() == Promotion.MANUAL) {
+            held.add("the rollout holds at its canaries until timenet promote");
+        }
         if (!prospect.waves().isEmpty()) {
             KnownRules.refusal(pass.input().previous(), pass.input().desired().image())
                     .ifPresent(held::add);

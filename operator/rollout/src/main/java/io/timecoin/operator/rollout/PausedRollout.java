@@ -40,6 +40,7 @@ final class PausedRollout {
             return;
         }
         Duration held = Duration.between(since, pass.now());
+        CanaryHold.postpone(pass, held);
         Instant wave = rollout.waveStartedAt();
         Instant deadline = rollout.deadlineAt();
         pass.change(next ->

@@ -96,6 +96,7 @@ public final class Rollout {
             return pass.opening().isPresent() ? PausedRollout.hold(pass) : RolloutStart.begin(pass);
         }
         PausedRollout.release(pass);
+        CanaryHold.forgetStalePromotion(pass);
         pass.change(next -> next.missedSlots(missedSlots(pass)));
         boolean isWanted = pass.current().revision().equals(pass.input().desired().id());
         return isWanted ? new Transition.Look() : RolloutStart.supersede(pass);

@@ -60,6 +60,7 @@ final class RolloutEnd {
                         .passes(0)
                         .sampledAt(null)
                         .baseline(null)
+                        .gates(List.of())
                         .deadlineAt(null)
                         .completedAt(pass.now()));
         pass.rollout().map(ended -> record(pass, ended, outcome)).ifPresent(pass::record);

@@ -13,6 +13,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.network.Standing;
 import io.timecoin.operator.rollout.pass.Budget;
 import io.timecoin.operator.rollout.pass.EventReason;
+import io.timecoin.operator.rollout.pass.Promotions;
 import io.timecoin.operator.rollout.pass.RolloutPass;
 import io.timecoin.operator.rollout.pass.Transition;
 import io.timecoin.operator.rollout.plan.Planner;
@@ -66,6 +67,7 @@ final class RolloutStart {
                 RolloutStatus.builder(
                                 desired.id(), desired.image(), RolloutStep.UPGRADING, pass.now())
                         .from(pass.stable().map(Revision::image).orElse(null))
+                        .stalePromotion(pass.input().annotations().get(Promotions.ANNOTATION))
                         .excused(
                                 pass.network().masternodes(one -> isDown(pass, one)).stream()
                                         .filter(mayBeExcused)

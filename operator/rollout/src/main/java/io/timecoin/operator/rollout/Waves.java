@@ -25,7 +25,7 @@ import java.util.TreeSet;
  *   <li>No wave: plan the next from what runs now and name it in status. Only a later pass, which finds it stored, acts.
  *       Nobody left: the final gate.
  *   <li>A wave is named: assign the revision to those of it that do not have it, as far as the quorum allows now.
- *   <li>All assigned: judge them. Passed: the next wave is named in the same pass.
+ *   <li>All assigned: judge them. Passed: the next wave is named in the same pass, unless a {@link CanaryHold} begins.
  *   <li>Quorum lost for a minute, a gate failed for good or the deadline gone: the rollout has failed.
  *   <li>A rollback turns to all at once when blocks have stopped.
  * </ol>
@@ -72,6 +72,7 @@ final class Waves {
                         .passes(0)
                         .sampledAt(null)
                         .baseline(null)
+                        .gates(List.of())
                         .waveStartedAt(pass.now())
                         .deadlineAt(null));
         pass.tell(
@@ -97,7 +98,9 @@ final class Waves {
             return assign(pass, pending);
         }
         wave.forEach(one -> unblock(pass, one, target));
-        return judge(pass);
+        Transition next = judge(pass);
+        CanaryHold.reason(pass).ifPresent(pass::waitReason);
+        return next;
     }
 
     private static Transition assign(RolloutPass pass, List<Masternode> pending) {
@@ -171,6 +174,10 @@ final class Waves {
         }
         if (!waiting.isEmpty()) {
             return waitForLeave(pass, waiting);
+        }
+        Optional<Transition> held = CanaryHold.afterGates(pass, trial);
+        if (held.isPresent()) {
+            return held.get();
         }
         pass.change(next -> next.upgrading(List.of()).deadlineAt(null));
         pass.tell(

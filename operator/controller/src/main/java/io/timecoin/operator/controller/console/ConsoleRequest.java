@@ -14,7 +14,7 @@ import java.util.UUID;
  * field is untrusted text.
  *
  * @param id tells this request from the previous one
- * @param action {@code pause}, {@code resume} or {@code roll-back}
+ * @param action {@code pause}, {@code resume}, {@code promote} or {@code roll-back}
  * @param generation of the TimeNetwork when it was asked; carrying a request out changes that, so none is carried out twice
  */
 record ConsoleRequest(String id, String action, String generation) {
@@ -82,6 +82,7 @@ record ConsoleRequest(String id, String action, String generation) {
         return switch (change) {
             case PAUSE -> "pause";
             case GO_ON -> "resume";
+            case PROMOTE -> "promote";
             case ROLL_BACK -> "roll-back";
         };
     }

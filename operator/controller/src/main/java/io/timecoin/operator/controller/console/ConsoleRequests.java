@@ -10,20 +10,23 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.status.EventWriter;
 import io.timecoin.operator.platform.PreviousImage;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.KnownRules;
+import io.timecoin.operator.rollout.pass.Promotions;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what a console requests. This is the only place where the operator writes a spec, and it writes only {@code
- * rollout.paused}, or {@code image} with a value from the network's own history. RBAC cannot confine a patch to these fields.
+ * rollout.paused}, or {@code image} with a value from the network's own history; to promote, it sets an annotation. RBAC cannot confine a patch to these fields.
  */
 public record ConsoleRequests(TimeNetwork network, ClusterView cluster, KubernetesClient client) {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRequests.class);
@@ -64,7 +67,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
                 request.change()
                         .orElseThrow(() ->
                                 new RefusedException(
-                                        "the action must be pause, resume or roll-back"));
+                                        "the action must be pause, resume, promote or roll-back"));
         if (!request.generation().equals(network.getMetadata().getGeneration().toString())) {
             throw new RefusedException(
                     "the spec has changed since the request: check the rollout, and ask again");
@@ -78,12 +81,34 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
                 set("/spec/rollout/paused", false);
                 yield "resume rollouts";
             }
+            case PROMOTE -> {
+                RolloutStatus rollout = heldRollout();
+                promote(rollout);
+                yield "promote " + rollout.image();
+            }
             case ROLL_BACK -> {
                 String image = previousImage();
                 set("/spec/image", image);
                 yield "roll back to " + image;
             }
         };
+    }
+
+    private RolloutStatus heldRollout() throws RefusedException {
+        return Optional.ofNullable(network.getStatus())
+                .map(TimeNetworkStatus::rollout)
+                .filter(rollout -> Promotions.hold(rollout).isPresent())
+                .orElseThrow(() -> new RefusedException(Promotions.NOTHING_HELD));
+    }
+
+    /** A JSON patch cannot add an entry to annotations that do not exist. */
+    private void promote(RolloutStatus rollout) throws RefusedException {
+        String value = Promotions.valueFor(rollout);
+        if (network.getMetadata().getAnnotations().isEmpty()) {
+            set("/metadata/annotations", Map.of(Promotions.ANNOTATION, value));
+        } else {
+            set("/metadata/annotations/" + Promotions.ANNOTATION.replace("/", "~1"), value);
+        }
     }
 
     private String previousImage() throws RefusedException {

@@ -83,7 +83,7 @@ class ConsoleIT {
                                 "resume",
                                 "the spec has changed",
                                 "other:1",
-                                "must be pause, resume or roll-back")
+                                "must be pause, resume, promote or roll-back")
                         .forEach((action, refusal) -> {
                             requests.patch(
                                     merge,
@@ -108,6 +108,27 @@ class ConsoleIT {
 
         @Test
         @Order(3)
+        void itPromotesARolloutThatHolds(ApiServer.Running server) throws Exception {
+            try (KubernetesClient account = server.clientOf(cluster.namespace(), NAME)) {
+                WatchedPods console =
+                        new WatchedPods(account, cluster.namespace(), new Names("testnet"));
+                assertThatThrownBy(() -> console.change(NetworkChange.PROMOTE))
+                        .hasMessageContaining("nothing to promote");
+                cluster.apply(
+                        YAML.replace(
+                                "  rollout:\n",
+                                "  rollout:\n    canary: 1\n    promotion: Manual\n    restartAt: now\n"),
+                        Behaviour.GOOD);
+                cluster.awaitCondition("RolloutComplete", "AwaitingPromotion");
+
+                console.change(NetworkChange.PROMOTE);
+
+                cluster.awaitEvents("RolloutHeld", "RolloutPromoted");
+            }
+        }
+
+        @Test
+        @Order(4)
         void itGoesWhenSwitchedOff() {
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);
 

@@ -1,7 +1,9 @@
 package io.timecoin.operator.rollout.gates;
 
+import io.timecoin.crds.v1alpha1.status.GateStatus;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -87,15 +89,28 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
                 .findFirst();
     }
 
+    /** The verdicts as {@code status.rollout.gates} lists them. */
+    List<GateStatus> toStatus() {
+        return verdicts.entrySet().stream()
+                .map(gate ->
+                        new GateStatus(
+                                gate.getKey().text(),
+                                passes(gate.getKey()),
+                                message(gate.getValue()).orElse(null)))
+                .toList();
+    }
+
     private static String words(Map.Entry<GateName, Verdict> judged) {
-        String words =
-                switch (judged.getValue()) {
-                    case Verdict.Pass() -> "holds";
-                    case Verdict.Fail fail -> fail.message();
-                    case Verdict.Unknown unknown -> unknown.message();
-                    case Verdict.HeldUp(String message) -> message;
-                };
-        return judged.getKey().text() + ": " + words;
+        return judged.getKey().text() + ": " + message(judged.getValue()).orElse("holds");
+    }
+
+    private static Optional<String> message(Verdict verdict) {
+        return switch (verdict) {
+            case Verdict.Pass() -> Optional.empty();
+            case Verdict.Fail fail -> Optional.of(fail.message());
+            case Verdict.Unknown unknown -> Optional.of(unknown.message());
+            case Verdict.HeldUp(String message) -> Optional.of(message);
+        };
     }
 
     private static boolean isForeign(Verdict verdict) {

@@ -33,7 +33,9 @@ public record Sampling(RolloutStatus rollout, GateReport report, boolean isPasse
         GateReport report = Gates.judge(trial);
         GatesSpec spec = trial.spec().rollout().gates();
         RolloutStatus.Builder next =
-                rollout.toBuilder().baseline(baseline(rollout, trial, report).orElse(null));
+                rollout.toBuilder()
+                        .baseline(baseline(rollout, trial, report).orElse(null))
+                        .gates(report.toStatus());
         if (!report.isGoodSample()) {
             return new Sampling(next.passes(0).build(), report, false);
         }
@@ -43,6 +45,13 @@ public record Sampling(RolloutStatus rollout, GateReport report, boolean isPasse
             next.passes(passes).sampledAt(trial.now());
         }
         return new Sampling(next.build(), report, passes >= spec.samples() && report.isPassed());
+    }
+
+    /** The rollout with a baseline of this moment, so that the gates must pass again on what happens from now on. */
+    public static RolloutStatus restart(RolloutStatus rollout, Trial trial) {
+        return rollout.toBuilder()
+                .baseline(Baselines.take(trial, trial.network().height()))
+                .build();
     }
 
     private static boolean isDue(RolloutStatus rollout, GatesSpec spec, Instant now) {

@@ -130,7 +130,7 @@ public record Trial(
     }
 
     /** How long ago the baseline was taken. */
-    Duration sinceBaseline() {
+    public Duration sinceBaseline() {
         return baseline.map(from -> Duration.between(from.at(), now)).orElse(Duration.ZERO);
     }
 

@@ -8,6 +8,10 @@ public enum EventReason {
     WAVE_STARTED("WaveStarted", false),
     /** Every gate held for the masternodes of a wave. */
     WAVE_PASSED("WavePassed", false),
+    /** The canaries have passed, and the rollout holds. */
+    ROLLOUT_HELD("RolloutHeld", false),
+    /** The rollout continues after its hold. */
+    ROLLOUT_PROMOTED("RolloutPromoted", false),
     /** The whole network runs the new revision and passed its gates. */
     ROLLOUT_COMPLETE("RolloutComplete", false),
     /** The spec changed before the rollout was done. */

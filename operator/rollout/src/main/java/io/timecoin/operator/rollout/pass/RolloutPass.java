@@ -113,6 +113,10 @@ public final class RolloutPass {
         return waitReason;
     }
 
+    public void waitReason(WaitReason reason) {
+        waitReason = reason;
+    }
+
     /** When a rollout that is due may begin, if it has to wait for that; for people. */
     public Optional<String> opening() {
         return opening;

@@ -6,6 +6,10 @@ public enum WaitReason {
     IN_PROGRESS,
     /** Masternodes may not be replaced now. */
     OUTSIDE_WINDOW,
+    /** The canaries run for {@code rollout.soak}. */
+    SOAKING,
+    /** The canaries run until the rollout is promoted. */
+    AWAITING_PROMOTION,
     /** Only masternodes that were down before are still missing. */
     MASTERNODES_DOWN,
     /** The chain had halted before the rollout, and lacks voters that no rollout brings back. */

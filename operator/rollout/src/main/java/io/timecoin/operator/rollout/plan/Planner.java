@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.plan;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Quorum;
@@ -10,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Which masternodes go together, and in which order (rollouts.md, Waves).
@@ -18,6 +21,8 @@ import java.util.function.Predicate;
  * <ol>
  *   <li>AllAtOnce: everything that is left, together.
  *   <li>Masternodes whose replacement costs the quorum nothing go first, besides the width of the wave.
+ *   <li>Ready nodes of tier None serve clients, and have a budget of their own: half of them in a wave, or one in a wave of
+ *       canaries. The last one that is ready waits for those that are not.
  *   <li>The budget is n − q − down, which is the number of live masternodes beyond q. Without budget no live masternode
  *       goes.
  *   <li>The width is min(maxUnavailable, max(1, budget − reserve)); until the canaries are upgraded, no more than are
@@ -32,10 +37,12 @@ public final class Planner {
     private final Quorum quorum;
     private final WaveLimits limits;
     private final int own;
+    private final int rpcNodes;
 
     private Planner(Network network, WaveLimits limits) {
         this.quorum = network.quorum();
         this.own = network.masternodes().size();
+        this.rpcNodes = network.masternodes(one -> one.tier() == Tier.NONE && !one.asleep()).size();
         this.limits = limits;
     }
 
@@ -67,42 +74,72 @@ public final class Planner {
         if (limits.strategy() == RolloutStrategy.ALL_AT_ONCE) {
             return List.of(left.stream().map(Masternode::name).toList());
         }
-        return new Planner(network, limits).plan(network, left, live, isFree);
+        return new Planner(network, limits).plan(network, target, left, live, isFree);
     }
 
     private List<List<String>> plan(
-            Network network, List<Masternode> left, int live, Predicate<Masternode> isFree) {
+            Network network,
+            String target,
+            List<Masternode> left,
+            int live,
+            Predicate<Masternode> isFree) {
         SequencedMap<String, Masternode> charged = new LinkedHashMap<>();
-        List<String> free = new ArrayList<>();
+        SequencedMap<String, Masternode> serving = new LinkedHashMap<>();
+        List<String> wave = new ArrayList<>();
         for (Masternode masternode : inOrder(left)) {
-            if (isFree.test(masternode)) {
-                free.add(masternode.name());
+            if (servesClients(masternode)) {
+                serving.put(masternode.name(), masternode);
+            } else if (isFree.test(masternode)) {
+                wave.add(masternode.name());
             } else {
                 charged.put(masternode.name(), masternode);
             }
         }
-        int upgraded = network.masternodes().size() - left.size();
+        Canaries canaries = Canaries.of(network, target);
+        Set<String> candidates =
+                canaries.left().stream().map(Masternode::name).collect(Collectors.toSet());
+        int missing = canaries.missing(limits.canary());
         int budget = live - quorum.votes();
+        int rpcBudget = rpcBudget(network, left);
 
         List<List<String>> waves = new ArrayList<>();
-        List<String> first = new ArrayList<>(free);
-        first.addAll(take(charged, width(budget, upgraded)));
-        waves.add(first);
-        while (!charged.isEmpty()) {
-            upgraded = network.masternodes().size() - charged.size();
-            waves.add(take(charged, Math.max(1, width(quorum.spare(), upgraded))));
-        }
+        do {
+            wave.addAll(take(serving, Math.min(rpcBudget, rpcWidth(missing))));
+            wave.addAll(take(charged, width(budget, missing)));
+            waves.add(List.copyOf(wave));
+            missing -= (int) wave.stream().filter(candidates::contains).count();
+            budget = Math.max(1, quorum.spare());
+            rpcBudget = rpcNodes;
+            wave.clear();
+        } while (!charged.isEmpty() || !serving.isEmpty());
         return waves;
+    }
+
+    private static boolean servesClients(Masternode masternode) {
+        return masternode.tier() == Tier.NONE && masternode.ready();
+    }
+
+    /** One ready node stays. The last one goes only if the wave replaces no other that could take over. */
+    private static int rpcBudget(Network network, List<Masternode> left) {
+        int ready = network.masternodes(Planner::servesClients).size();
+        boolean othersReturn =
+                left.stream().anyMatch(one -> one.tier() == Tier.NONE && !one.ready());
+        return ready == 1 && !othersReturn ? 1 : Math.max(0, ready - 1);
+    }
+
+    private int rpcWidth(int missingCanaries) {
+        return missingCanaries > 0 || limits.strategy() == RolloutStrategy.ONE_BY_ONE
+                ? 1
+                : Math.max(1, rpcNodes / 2);
     }
 
     private static List<Masternode> inOrder(List<Masternode> masternodes) {
         return masternodes.stream().sorted(Comparator.comparing(Masternode::tier)).toList();
     }
 
-    private int width(int budget, int upgraded) {
+    private int width(int budget, int missingCanaries) {
         int width = limits.width(quorum, own, budget);
-        int canaries = limits.canary() - upgraded;
-        return canaries > 0 ? Math.min(width, canaries) : width;
+        return missingCanaries > 0 ? Math.min(width, missingCanaries) : width;
     }
 
     /** Takes the next masternodes out of those that are left. */

@@ -48,6 +48,10 @@ enum ConditionReason {
     OBJECT_REFUSED("ObjectRefused"),
     /** A change waits until masternodes may be replaced. */
     OUTSIDE_WINDOW("OutsideWindow"),
+    /** A rollout holds at its canaries for {@code rollout.soak}. */
+    SOAKING("Soaking"),
+    /** A rollout holds at its canaries until it is promoted. */
+    AWAITING_PROMOTION("AwaitingPromotion"),
     /** Masternodes join or leave, one at a time. */
     SCALING("Scaling"),
     /** A masternode cannot be registered: there are no coins to lock. */

@@ -248,6 +248,8 @@ final class Findings {
                     switch (pass.waitReason()) {
                         case IN_PROGRESS -> ConditionReason.IN_PROGRESS;
                         case OUTSIDE_WINDOW -> ConditionReason.OUTSIDE_WINDOW;
+                        case SOAKING -> ConditionReason.SOAKING;
+                        case AWAITING_PROMOTION -> ConditionReason.AWAITING_PROMOTION;
                         case MASTERNODES_DOWN -> ConditionReason.MASTERNODES_DOWN;
                         case QUORUM_LOST -> ConditionReason.QUORUM_LOST;
                         case NOT_A_MASTERNODE -> ConditionReason.NOT_A_MASTERNODE;

@@ -5,6 +5,7 @@ import io.timecoin.crds.v1alpha1.status.HibernationStep;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
+import io.timecoin.operator.rollout.pass.Promotions;
 import io.timecoin.operator.rollout.pass.RolloutPass;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,7 +58,12 @@ final class Phases {
     /** The rollout in short, as a column shows it. */
     static String summary(RolloutStatus rollout) {
         return switch (rollout.step()) {
-            case UPGRADING -> "wave " + rollout.wave() + "/" + rollout.waves();
+            case UPGRADING ->
+                    "wave "
+                            + rollout.wave()
+                            + "/"
+                            + rollout.waves()
+                            + (Promotions.hold(rollout).isPresent() ? ", held" : "");
             case FINAL_GATE -> "final gate";
             case ROLLING_BACK -> "rollback " + rollout.wave() + "/" + rollout.waves();
             case FINAL_GATE_OF_ROLLBACK -> "final gate of rollback";

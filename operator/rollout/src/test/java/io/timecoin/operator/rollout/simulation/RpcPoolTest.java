@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.pass.Action;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of tier None on a network's own chain: rolled out and scaled like masternodes, and never counted. */
@@ -59,6 +61,43 @@ class RpcPoolTest {
         assertThat(scenario.network.height()).isGreaterThan(height);
         assertThat(FailureTest.condition(scenario, "BlocksAdvancing").getStatus())
                 .isEqualTo("True");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, GOOD, COMPLETE, 1",
+        "3, GOOD, COMPLETE, 2",
+        "12, GOOD, COMPLETE, 6",
+        "2, CRASHES, ROLLED_BACK, 1",
+        "3, NEVER_SYNCS, ROLLED_BACK, 2"
+    })
+    void halfOfThemKeepServingThroughAGoodOrBadRollout(
+            int nodes, Behaviour image, RolloutStep end, long serving) {
+        Scenario scenario = Scenario.running(withRpcPool("Closed", nodes));
+        scenario.upgrade("time-node:1.0.1", image).tick();
+
+        scenario.runUntil(
+                Duration.ofMinutes(30),
+                _ -> {
+                    assertThat(ready(scenario)).isGreaterThanOrEqualTo(serving);
+                    return scenario.rollout().step() == end;
+                });
+    }
+
+    @Test
+    void theLastOneThatIsReadyWaitsForThoseThatAreNot() {
+        Scenario scenario = Scenario.running(withRpcPool("Closed", 2));
+        scenario.network.stop("rpc-0");
+        scenario.upgrade("time-node:1.0.1", Behaviour.GOOD).tick();
+
+        assertThat(scenario.rollout().upgrading()).contains("rpc-0").doesNotContain("rpc-1");
+        scenario.runUntil(RolloutStep.COMPLETE);
+    }
+
+    private static long ready(Scenario scenario) {
+        return scenario.network.names().stream()
+                .filter(name -> name.startsWith("rpc-") && scenario.network.observe(name).ready())
+                .count();
     }
 
     private static void assertSettled(Scenario scenario, int nodes) {

@@ -1,0 +1,179 @@
+package io.timecoin.operator.rollout.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.GateStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.ChangePlan;
+import io.timecoin.operator.rollout.Forecast;
+import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.pass.EventReason;
+import io.timecoin.operator.rollout.pass.Promotions;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Rollouts that hold at their canaries. */
+class CanaryHoldTest {
+    private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
+    private static final String OLD = FOUR.image();
+    private static final String NEW = "time-node:1.1.0";
+
+    @Test
+    void aManualHoldOutlastsTheDeadlineAndEndsByPromotion() {
+        Scenario scenario = held(holding(FOUR, "1m", "Manual"));
+        assertThat(reason(scenario)).isEqualTo("Soaking");
+
+        scenario.run(Duration.ofMinutes(5));
+
+        assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
+        assertThat(upgraded(scenario)).containsExactly("free-0");
+        assertThat(scenario.rollout().gates())
+                .extracting(GateStatus::name)
+                .hasSize(8)
+                .contains("blocks");
+        assertThat(FailureTest.condition(scenario, "Reconciling").getReason())
+                .isEqualTo("AwaitingPromotion");
+
+        promote(scenario).runUntil(RolloutStep.COMPLETE);
+        assertThat(scenario.told(EventReason.ROLLOUT_HELD)).hasSize(1);
+        assertThat(scenario.operator.violations()).isEmpty();
+    }
+
+    @Test
+    void aSoakEndsByItselfAndAPauseDoesNotCount() {
+        Scenario scenario = held(holding(FOUR, "3m", "Automatic"));
+
+        pause(scenario, true).run(Duration.ofMinutes(4));
+        pause(scenario, false).run(Duration.ofMinutes(2));
+        assertThat(upgraded(scenario)).hasSize(1);
+
+        assertThat(scenario.runUntil(RolloutStep.COMPLETE)).isGreaterThan(Duration.ofMinutes(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CRASHES", "NEVER_SIGNS", "HANGS"})
+    void aCanaryThatDegradesDuringTheHoldIsRolledBack(Behaviour later) {
+        Scenario scenario = held(holding(FOUR, "0s", "Manual"));
+        scenario.run(Duration.ofMinutes(3));
+
+        scenario.network.define(Revision.of(scenario.spec()), later);
+        scenario.network.start("free-0");
+
+        scenario.runUntil(RolloutStep.ROLLED_BACK);
+        assertThat(scenario.told(EventReason.ROLLOUT_HELD)).hasSize(1);
+        assertThat(scenario.network.starts("gold-0")).isEqualTo(1);
+    }
+
+    @Test
+    void aHaltDuringTheHoldNeverPromotes() {
+        Scenario scenario = held(holding(FOUR, "30s", "Automatic"));
+
+        List.of("gold-0", "silver-0").forEach(name -> scenario.network.breakHost(name, true));
+        promote(scenario).run(Duration.ofMinutes(3));
+
+        assertThat(scenario.told(EventReason.ROLLOUT_PROMOTED)).isEmpty();
+        assertThat(upgraded(scenario)).doesNotContain("bronze-0");
+    }
+
+    @Test
+    void anOldPromotionDoesNotReleaseTheSameRevisionAgain() {
+        Scenario scenario = held(holding(FOUR, "0s", "Manual"));
+        promote(scenario).runUntil(RolloutStep.COMPLETE);
+        scenario.upgrade(OLD, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+        assertThat(scenario.told(EventReason.ROLLOUT_HELD))
+                .as("going back does not hold")
+                .hasSize(1);
+
+        scenario.upgrade(NEW, Behaviour.GOOD).run(Duration.ofMinutes(2));
+
+        assertThat(reason(scenario)).isEqualTo("AwaitingPromotion");
+        promote(scenario).runUntil(RolloutStep.COMPLETE);
+    }
+
+    @Test
+    void revertingTheSpecEndsTheHoldWithoutAnother() {
+        Scenario scenario = held(holding(FOUR, "0s", "Manual"));
+
+        scenario.upgrade(OLD, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.told(EventReason.ROLLOUT_HELD)).hasSize(1);
+    }
+
+    @Test
+    void aRolloutOnAHaltedChainDoesNotHold() {
+        Scenario scenario = Scenario.running(holding(FOUR, "1h", "Manual"));
+        scenario.network.names().forEach(scenario.network::stop);
+        scenario.run(Duration.ofMinutes(1));
+
+        scenario.upgrade(NEW, Behaviour.GOOD).runUntil(RolloutStep.COMPLETE);
+
+        assertThat(scenario.told(EventReason.ROLLOUT_HELD)).isEmpty();
+    }
+
+    @Test
+    void theCanariesIncludeAVoterBesideAnRpcNode() {
+        Scenario scenario = held(holding(RpcPoolTest.withRpcPool("Closed", 3), "0s", "Manual"));
+
+        assertThat(upgraded(scenario)).containsExactlyInAnyOrder("free-0", "rpc-0");
+    }
+
+    @Test
+    void thePlanNamesTheHoldAndCountsTheSoak() {
+        Scenario scenario =
+                Scenario.running(holding(FOUR, "1h", "Manual")).upgrade(NEW, Behaviour.GOOD);
+
+        ChangePlan plan =
+                Forecast.of(
+                        scenario.resource(),
+                        scenario.network.observe(),
+                        scenario.status(),
+                        scenario.network.now(),
+                        false);
+
+        assertThat(plan.held()).singleElement().asString().contains("timenet promote");
+        assertThat(plan.estimate().orElseThrow().time()).isGreaterThan(Duration.ofHours(1));
+    }
+
+    private static TimeNetworkSpec holding(TimeNetworkSpec spec, String soak, String promotion) {
+        return Networks.withRollout(
+                spec,
+                rollout ->
+                        rollout.put("canary", 1)
+                                .put("soak", soak)
+                                .put("promotion", promotion)
+                                .put("progressDeadline", "2m"));
+    }
+
+    private static Scenario held(TimeNetworkSpec spec) {
+        Scenario scenario = Scenario.running(spec).upgrade(NEW, Behaviour.GOOD);
+        scenario.runUntil(
+                Duration.ofMinutes(2), _ -> Promotions.hold(scenario.rollout()).isPresent());
+        return scenario;
+    }
+
+    private static Scenario promote(Scenario scenario) {
+        return scenario.annotate(Promotions.ANNOTATION, Promotions.valueFor(scenario.rollout()));
+    }
+
+    private static Scenario pause(Scenario scenario, boolean paused) {
+        return scenario.apply(
+                Networks.withRollout(scenario.spec(), rollout -> rollout.put("paused", paused)),
+                Behaviour.GOOD);
+    }
+
+    private static String reason(Scenario scenario) {
+        return FailureTest.condition(scenario, "RolloutComplete").getReason();
+    }
+
+    private static List<String> upgraded(Scenario scenario) {
+        String revision = Revision.of(scenario.spec()).id();
+        return scenario.network.names().stream()
+                .filter(name -> scenario.network.revisionOf(name).equals(revision))
+                .toList();
+    }
+}
