@@ -61,6 +61,10 @@ jobs:
         run: |
           ./timenet release --tag "$GITHUB_REF_NAME" --platform linux/amd64,linux/arm64 --java "$ARM64_JAVA" \
               --registry "$(echo "$REGISTRY" | tr '[:upper:]' '[:lower:]')"
+      - name: Push the chart
+        run: |
+          registry=$(echo "$REGISTRY" | tr '[:upper:]' '[:lower:]')
+          HELM_REGISTRY_CONFIG="$HOME/.docker/config.json" helm push "dist/time-operator-${GITHUB_REF_NAME#v}.tgz" "oci://$registry/charts"
       - uses: sigstore/cosign-installer@v4.0.0
       - name: Sign images and checksums
         run: |

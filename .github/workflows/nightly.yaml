@@ -22,6 +22,18 @@ jobs:
         uses: actions/upload-artifact@v4
         with: {name: nightly, path: target/nightly}
 
+  generated-clusters:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      - run: |
+          . .ci/programs
+          . .ci/clusters
+          ./timenet test operator/controller -Dit.test='Generated*IT' -Dspecs=2000 -Dsequences=200
+
   # These upgrades restart several hosts, so they can assert "no missed slot" only on a machine that runs nothing else.
   hosts:
     runs-on: ubuntu-24.04

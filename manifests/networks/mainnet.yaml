@@ -1,5 +1,5 @@
 # A network such as one would run for real: ten-minute blocks, volumes that outlive the network, masternodes spread over
-# zones, a canary before each rollout, metrics for Prometheus, and logs that Loki and Elasticsearch can filter by field.
+# zones and hosts, a canary before each rollout, metrics for Prometheus, and logs that Loki and Elasticsearch can filter by field.
 # Images before 1.1.0 do not start with TIME_LOG_FORMAT=ecs: remove it in the same change that goes back to one.
 #
 # Before you apply it, replace each rewardAddress with an address of your own wallet. Nobody has the key of this
@@ -25,12 +25,6 @@ spec:
       resources:
         requests: {cpu: 500m, memory: 512Mi}
         limits: {memory: 1Gi}
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: {time-coin.io/network: mainnet}
     - name: silver
       tier: Silver
       replicas: 3
@@ -40,12 +34,6 @@ spec:
       resources:
         requests: {cpu: 500m, memory: 512Mi}
         limits: {memory: 1Gi}
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: {time-coin.io/network: mainnet}
     - name: bronze
       tier: Bronze
       replicas: 4
@@ -55,12 +43,6 @@ spec:
       resources:
         requests: {cpu: 250m, memory: 256Mi}
         limits: {memory: 512Mi}
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: {time-coin.io/network: mainnet}
   # Create the PersistentVolumeClaim yourself (docs/backups.md). Until then the network runs, with BackedUp=False.
   backup: {schedule: "0 3 * * *", claimName: mainnet-backups, keep: 7}
   rollout:

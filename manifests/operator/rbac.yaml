@@ -10,7 +10,7 @@ kind: ClusterRole
 metadata:
   name: time-operator
 rules:
-  # The patch is used only to carry out the requests of a console: pause, resume, roll back.
+  # The patch is used only to carry out the requests of a console: pause, resume, promote, roll back.
   - apiGroups: [time-coin.io]
     resources: [timenetworks]
     verbs: [get, list, watch, patch]

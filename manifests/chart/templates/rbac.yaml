@@ -14,7 +14,7 @@ metadata:
   labels:
     app.kubernetes.io/name: time-operator
 rules:
-  # The patch is used only to carry out the requests of a console: pause, resume, roll back.
+  # The patch is used only to carry out the requests of a console: pause, resume, promote, roll back.
   - apiGroups: [time-coin.io]
     resources: [timenetworks]
     verbs: [get, list, watch, patch]

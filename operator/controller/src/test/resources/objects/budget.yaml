@@ -18,6 +18,11 @@ metadata:
 spec:
   minAvailable: 2
   selector:
+    matchExpressions:
+    - key: "time-coin.io/tier"
+      operator: "NotIn"
+      values:
+      - "None"
     matchLabels:
       time-coin.io/network: "testnet"
   unhealthyPodEvictionPolicy: "AlwaysAllow"

@@ -25,6 +25,15 @@ data:
           team: "chain"
           time-coin.io/tier: "Gold"
       spec:
+        affinity:
+          podAntiAffinity:
+            preferredDuringSchedulingIgnoredDuringExecution:
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    time-coin.io/network: "testnet"
+                topologyKey: "kubernetes.io/hostname"
+              weight: 100
         automountServiceAccountToken: false
         containers:
         - env:

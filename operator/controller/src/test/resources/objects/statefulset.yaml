@@ -45,6 +45,15 @@ spec:
         time-coin.io/pool: "gold"
         time-coin.io/revision: "9bd2a9265b"
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  time-coin.io/network: "testnet"
+              topologyKey: "kubernetes.io/hostname"
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:

@@ -39,6 +39,8 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
     /** A start takes seconds, and much longer on a busy CI runner. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(3);
 
+    private static final String CONSOLE_HOSTS = "TIME_TESTNET_CONSOLE_HOSTS";
+
     /** A regular file that the container's unprivileged user may read. */
     private static final int READABLE = 0100644;
 
@@ -55,6 +57,19 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
         addExposedPorts(CONSOLE_PORT, RPC_PORT, CONTROL_PORT);
         setWaitStrategy(
                 Wait.forHttp("/health").forPort(CONTROL_PORT).withStartupTimeout(STARTUP_TIMEOUT));
+    }
+
+    /** The console answers only to host names that it knows, and a remote Docker host has one. */
+    @Override
+    protected void configure() {
+        List<String> hosts =
+                new ArrayList<>(
+                        List.of(getEnvMap().getOrDefault(CONSOLE_HOSTS, "").split(",", -1)));
+        hosts.removeIf(String::isBlank);
+        if (!hosts.contains(getHost())) {
+            hosts.add(getHost());
+        }
+        withEnv(CONSOLE_HOSTS, String.join(",", hosts));
     }
 
     /** Sets the number of masternodes, from 3 to 49. The default, 4, is the smallest that tolerates a failure. */

@@ -127,7 +127,9 @@ final class Revisions {
         Optional<RevisionContent> content = find(id);
         return kept().filter(other ->
                         content.flatMap(known ->
-                                        find(other).filter(one -> known.isAlike(one, pool)))
+                                        find(other)
+                                                .filter(one ->
+                                                        known.isAlike(one, pool, names.network())))
                                 .isPresent())
                 .collect(Collectors.toUnmodifiableSet());
     }

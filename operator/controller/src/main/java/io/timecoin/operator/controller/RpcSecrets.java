@@ -10,6 +10,7 @@ import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.Metadata;
+import io.timecoin.operator.controller.resources.Ownership;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
@@ -29,6 +30,8 @@ record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
         Names names = new Names(network.getMetadata().getName());
         ObjectMeta metadata =
                 Metadata.owned(network, names.rpcClientSecret(), Labels.ofNetwork(names.network()));
+        // Saved and restored with the keys, so it must outlive the network whenever they do.
+        metadata.setOwnerReferences(Ownership.ofIdentity(network));
         Optional<Secret> known = cluster.find(Secret.class, metadata.getName());
         Secret live = known.isPresent() ? known.get() : applier.createOnce(withNewToken(metadata));
         applier.adopt(live, metadata.getLabels(), metadata.getOwnerReferences());

@@ -5,9 +5,12 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.Peer;
+import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
@@ -22,10 +25,12 @@ import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.MetricsMonitor;
 import io.timecoin.operator.controller.resources.Services;
 import io.timecoin.operator.platform.PeerList;
+import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The objects around the masternodes: what a change of restarts nobody. */
 final class SupportingObjects {
@@ -63,6 +68,7 @@ final class SupportingObjects {
         List<Service> external = Services.externalPeers(network, identity.masternodes());
         desired.addAll(external);
         desired.add(DisruptionBudget.of(network, leastPods(identity)));
+        rpcBudget(identity).ifPresent(desired::add);
         AccessPolicy.of(network).ifPresent(desired::add);
         for (HasMetadata object : desired) {
             applier.apply(object, cluster.find(object));
@@ -111,9 +117,30 @@ final class SupportingObjects {
                 chain == null
                         ? identity.genesis().map(genesis -> genesis.members().size()).orElse(1)
                         : chain.members();
-        int ownMembers = Math.min(members, identity.masternodes().size());
-        int own = Math.max(ownMembers, cluster.all(StatefulSet.class).size());
-        return new Quorum(members).leastOf(own);
+        long identities =
+                identity.masternodes().stream().filter(one -> one.tier() != Tier.NONE).count();
+        long sets = cluster.all(StatefulSet.class).stream().filter(set -> !isRpcNode(set)).count();
+        return new Quorum(members).leastOf((int) Math.max(Math.min(members, identities), sets));
+    }
+
+    /** The operator may not delete a budget, so one that outlives its pool protects nothing. */
+    private Optional<PodDisruptionBudget> rpcBudget(NetworkMembers identity) {
+        TimeNetworkSpec spec = network.getSpec();
+        long awake =
+                identity.masternodes().stream()
+                        .filter(one -> one.tier() == Tier.NONE)
+                        .filter(one -> !spec.hibernated() && !spec.hibernate().contains(one.name()))
+                        .count();
+        return awake > 0
+                        || cluster.find(PodDisruptionBudget.class, names.rpcOnlyService())
+                                .isPresent()
+                ? Optional.of(DisruptionBudget.ofRpcNodes(network, (int) awake))
+                : Optional.empty();
+    }
+
+    private static boolean isRpcNode(StatefulSet set) {
+        return Labels.text(Tier.NONE)
+                .equals(set.getSpec().getTemplate().getMetadata().getLabels().get(Labels.TIER));
     }
 
     private void removeUnwanted(List<Service> external) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesResourceUtil;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.observe.VersionCache;
@@ -218,16 +220,21 @@ public final class Applier {
 
     /** The live object of this kind and name, asked of the API server itself. */
     public <T extends HasMetadata> Optional<T> read(T object) {
-        return Optional.ofNullable(client.resource(object).get());
+        // A spec may hold any text as a name, and the client would put it into a URL as it is.
+        return KubernetesResourceUtil.isValidSubdomainName(object.getMetadata().getName())
+                ? Optional.ofNullable(client.resource(object).get())
+                : Optional.empty();
     }
 
     /** The claim of this name in the network's namespace, whoever created it. */
     public Optional<PersistentVolumeClaim> claim(String name) {
-        return Optional.ofNullable(
-                client.persistentVolumeClaims()
-                        .inNamespace(network.getMetadata().getNamespace())
+        return read(
+                new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
                         .withName(name)
-                        .get());
+                        .withNamespace(network.getMetadata().getNamespace())
+                        .endMetadata()
+                        .build());
     }
 
     /** The Pods of a Job. */

@@ -4,26 +4,44 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
 
-/** Keeps drains and other voluntary disruptions from taking the quorum. */
+/** Keeps drains and other voluntary disruptions from taking the quorum, or every RPC node. No Pod may match two budgets. */
 public final class DisruptionBudget {
     private DisruptionBudget() {}
 
     /**
-     * One budget over the whole network.
+     * The budget of the masternodes.
      *
      * @param leastPods that have to stay; a number, since a share of one-replica sets counts wrongly while a Pod is absent
      */
     public static PodDisruptionBudget of(TimeNetwork network, int leastPods) {
-        String name = network.getMetadata().getName();
+        return budget(network, network.getMetadata().getName(), "NotIn", leastPods);
+    }
+
+    /** The budget of the nodes of tier None: half of them may go, and at least one, so that a drain can end. */
+    public static PodDisruptionBudget ofRpcNodes(TimeNetwork network, int nodes) {
+        String name = new Names(network.getMetadata().getName()).rpcOnlyService();
+        return budget(network, name, "In", Math.max(0, nodes - Math.max(1, nodes / 2)));
+    }
+
+    private static PodDisruptionBudget budget(
+            TimeNetwork network, String name, String tierOperator, int leastPods) {
+        String networkName = network.getMetadata().getName();
         return new PodDisruptionBudgetBuilder()
-                .withMetadata(Metadata.owned(network, name, Labels.ofNetwork(name)))
+                .withMetadata(Metadata.owned(network, name, Labels.ofNetwork(networkName)))
                 .withNewSpec()
                 .withMinAvailable(new IntOrString(leastPods))
                 .withUnhealthyPodEvictionPolicy("AlwaysAllow")
                 .withNewSelector()
-                .withMatchLabels(Labels.selectingPods(name))
+                .withMatchLabels(Labels.selectingPods(networkName))
+                .addNewMatchExpression()
+                .withKey(Labels.TIER)
+                .withOperator(tierOperator)
+                .withValues(Labels.text(Tier.NONE))
+                .endMatchExpression()
                 .endSelector()
                 .endSpec()
                 .build();

@@ -71,7 +71,7 @@ final class PodTemplate {
                 .withPriorityClassName(pool.priorityClassName())
                 .withNodeSelector(pool.nodeSelector())
                 .withTolerations(pool.tolerations())
-                .withAffinity(pool.affinity())
+                .withAffinity(HostSpread.addTo(pool.affinity(), network.getMetadata().getName()))
                 .withTopologySpreadConstraints(spread(network, pool))
                 .withInitContainers(
                         pool.initContainers().stream().map(PodTemplate::restricted).toList())
@@ -92,14 +92,15 @@ final class PodTemplate {
     }
 
     /** Whether they differ at most in what newer operators add, which is no reason to restart a Pod. */
-    static boolean runAlike(PodTemplateSpec one, PodTemplateSpec other) {
-        return one.equals(other) || essentials(one).equals(essentials(other));
+    static boolean runAlike(PodTemplateSpec one, PodTemplateSpec other, String network) {
+        return one.equals(other) || essentials(one, network).equals(essentials(other, network));
     }
 
-    private static PodTemplateSpec essentials(PodTemplateSpec template) {
+    private static PodTemplateSpec essentials(PodTemplateSpec template, String network) {
         return new PodTemplateSpecBuilder(RpcVolumes.withoutClientTokens(template))
                 .editSpec()
                 .withTerminationGracePeriodSeconds(null)
+                .withAffinity(HostSpread.addTo(template.getSpec().getAffinity(), network))
                 .endSpec()
                 .build();
     }

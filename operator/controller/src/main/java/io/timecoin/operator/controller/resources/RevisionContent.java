@@ -76,10 +76,10 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
     }
 
     /** Whether the Pods of a pool run as those of another revision do, so that none has to restart for it. */
-    public boolean isAlike(RevisionContent other, String pool) {
+    public boolean isAlike(RevisionContent other, String pool, String network) {
         PodTemplateSpec own = pools.get(pool);
         PodTemplateSpec others = other.pools().get(pool);
-        return own != null && others != null && PodTemplate.runAlike(own, others);
+        return own != null && others != null && PodTemplate.runAlike(own, others, network);
     }
 
     /**

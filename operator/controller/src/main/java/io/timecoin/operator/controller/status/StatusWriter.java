@@ -38,7 +38,7 @@ public final class StatusWriter {
     /**
      * Stores the status of what was read.
      *
-     * @return false if another was stored meanwhile: what was decided from the old one is void
+     * @return false if another was stored meanwhile, or the network was deleted: what was decided from the old one is void
      */
     public boolean store(TimeNetworkStatus status) {
         StoredNetwork patch =
@@ -57,7 +57,8 @@ public final class StatusWriter {
             stored = written.readStatus();
             return true;
         } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT
+                    || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return false;
             }
             throw e;

@@ -60,7 +60,7 @@ public final class Retention {
     }
 
     /**
-     * Releases the keys and the genesis if they are to be retained. The reverse is left to the step that verifies them.
+     * Releases the keys, the client tokens and the genesis if they are to be retained. The reverse is left to the step that verifies them.
      *
      * @return whether one was changed, so that the cluster view is out of date
      */
@@ -110,6 +110,7 @@ public final class Retention {
         return Stream.<Stream<? extends HasMetadata>>of(
                         keys,
                         cluster.find(Secret.class, FundingSecret.name(network)).stream(),
+                        cluster.find(Secret.class, names.rpcClientSecret()).stream(),
                         cluster.find(ConfigMap.class, names.genesis()).stream())
                 .<HasMetadata>flatMap(objects -> objects)
                 .toList();

@@ -3,6 +3,8 @@ package io.timecoin.operator.controller.storage;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.VersionInfo;
+import io.fabric8.kubernetes.client.utils.KubernetesResourceUtil;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import java.net.HttpURLConnection;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StorageClasses {
     private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
+
+    private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})");
+    private static final int FS_GROUP_SINCE_MINOR = 32;
 
     private final KubernetesClient client;
     private final Map<String, String> accessModes = new HashMap<>();
@@ -34,7 +41,8 @@ public final class StorageClasses {
     }
 
     /**
-     * The strictest way of access that the class offers: volumes of a CSI driver can be bound to one Pod.
+     * The strictest way of access that the class offers: volumes of a CSI driver can be bound to one Pod, if the kubelet then
+     * still applies {@code fsGroup}.
      *
      * @param name none for the default class
      */
@@ -42,7 +50,7 @@ public final class StorageClasses {
         return accessModes.computeIfAbsent(
                 name == null ? "" : name,
                 _ ->
-                        find(name).filter(this::isServedByCsi).isPresent()
+                        find(name).filter(this::supportsOnePod).isPresent()
                                 ? VolumeClaim.ONE_POD
                                 : VolumeClaim.ONE_HOST);
     }
@@ -59,15 +67,21 @@ public final class StorageClasses {
                 ? unlessForbidden(
                         () -> all().stream().filter(StorageClasses::isDefault).findFirst())
                 : unlessForbidden(() ->
-                        Optional.ofNullable(
-                                client.storage().v1().storageClasses().withName(name).get()));
+                        Optional.of(name)
+                                .filter(KubernetesResourceUtil::isValidSubdomainName)
+                                .map(valid ->
+                                        client.storage()
+                                                .v1()
+                                                .storageClasses()
+                                                .withName(valid)
+                                                .get()));
     }
 
     private List<StorageClass> all() {
         return client.storage().v1().storageClasses().list().getItems();
     }
 
-    private boolean isServedByCsi(StorageClass storageClass) {
+    private boolean supportsOnePod(StorageClass storageClass) {
         return unlessForbidden(() ->
                         Optional.ofNullable(
                                 client.storage()
@@ -75,7 +89,19 @@ public final class StorageClasses {
                                         .csiDrivers()
                                         .withName(storageClass.getProvisioner())
                                         .get()))
+                .filter(driver ->
+                        appliesFsGroup(
+                                driver.getSpec().getFsGroupPolicy(), client::getKubernetesVersion))
                 .isPresent();
+    }
+
+    /** Before Kubernetes 1.32, the default policy skips {@code fsGroup} for ReadWriteOncePod, and the node cannot write its volume. */
+    static boolean appliesFsGroup(@Nullable String policy, Supplier<VersionInfo> cluster) {
+        if ("File".equals(policy) || "None".equals(policy)) {
+            return true;
+        }
+        Matcher version = VERSION.matcher(String.valueOf(cluster.get().getGitVersion()));
+        return version.lookingAt() && Integer.parseInt(version.group(1)) >= FS_GROUP_SINCE_MINOR;
     }
 
     private static boolean isDefault(StorageClass storageClass) {

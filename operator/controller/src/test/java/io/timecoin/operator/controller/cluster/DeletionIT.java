@@ -48,7 +48,7 @@ class DeletionIT {
             assertThat(identity(cluster)).isEmpty();
 
             cluster.apply(RETAINED, Behaviour.GOOD);
-            cluster.awaitTrue("kept", () -> identity(cluster).size() == 8);
+            cluster.awaitTrue("kept", () -> identity(cluster).size() == 9);
 
             cluster.apply(
                     TestCluster.YAML.replace(
@@ -124,6 +124,7 @@ class DeletionIT {
                             "Secret/testnet-funding",
                             "Secret/testnet-gold-0-key",
                             "Secret/testnet-gold-1-key",
+                            "Secret/testnet-rpc-client",
                             "Secret/testnet-silver-0-key");
 
             cluster.deleteNetwork();

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.cluster;
 
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
@@ -38,15 +39,8 @@ final class DisruptionController {
     /** The budget with the status that these Pods give it; empty if it has that status already. */
     private static Optional<PodDisruptionBudget> recounted(
             PodDisruptionBudget budget, List<Pod> all) {
-        Map<String, String> selector = budget.getSpec().getSelector().getMatchLabels();
         List<Pod> pods =
-                all.stream()
-                        .filter(pod ->
-                                pod.getMetadata()
-                                        .getLabels()
-                                        .entrySet()
-                                        .containsAll(selector.entrySet()))
-                        .toList();
+                all.stream().filter(pod -> selects(budget.getSpec().getSelector(), pod)).toList();
         int healthy = (int) pods.stream().filter(DisruptionController::isHealthy).count();
         int wanted = budget.getSpec().getMinAvailable().getIntVal();
         int allowed = Math.max(0, healthy - wanted);
@@ -71,6 +65,15 @@ final class DisruptionController {
                                 .withDisruptionsAllowed(allowed)
                                 .endStatus()
                                 .build());
+    }
+
+    private static boolean selects(LabelSelector selector, Pod pod) {
+        Map<String, String> labels = pod.getMetadata().getLabels();
+        return labels.entrySet().containsAll(selector.getMatchLabels().entrySet())
+                && selector.getMatchExpressions().stream()
+                        .allMatch(rule ->
+                                rule.getValues().contains(labels.get(rule.getKey()))
+                                        == rule.getOperator().equals("In"));
     }
 
     private static boolean isHealthy(Pod pod) {

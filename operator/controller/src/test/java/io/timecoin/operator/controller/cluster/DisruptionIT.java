@@ -34,6 +34,27 @@ class DisruptionIT {
         }
     }
 
+    @Test
+    void rpcNodesHaveABudgetOfTheirOwn(ApiServer.Running server) {
+        String yaml =
+                TestCluster.YAML.replace(
+                        "tier: Free}", "tier: Free}\n  - {name: rpc, tier: None, replicas: 3}");
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.bootstrap(yaml);
+            cluster.stopControllers();
+
+            assertThat(cluster.all(PodDisruptionBudget.class))
+                    .extracting(budget ->
+                            budget.getMetadata().getName()
+                                    + " "
+                                    + budget.getSpec().getMinAvailable().getIntVal())
+                    .containsExactlyInAnyOrder("testnet 3", "testnet-rpc-only 2");
+            assertThat(evict(cluster, "testnet-rpc-1-0")).isTrue();
+            assertThat(evict(cluster, "testnet-rpc-2-0")).isFalse();
+            assertThat(evict(cluster, "testnet-gold-0-0")).isTrue();
+        }
+    }
+
     /** False if the budget refuses it. */
     private static boolean evict(TestCluster cluster, String pod) {
         return cluster.client.pods().inNamespace(cluster.namespace()).withName(pod).evict();

@@ -76,9 +76,7 @@ class RetentionIT {
     private static void assertEverythingIsRetained(TestCluster cluster) {
         assertThat(unowned(cluster, PersistentVolumeClaim.class)).hasSize(4);
         assertThat(unowned(cluster, ConfigMap.class)).containsExactly("testnet-genesis");
-        assertThat(names(cluster.all(Secret.class)))
-                .filteredOn(name -> !name.equals("testnet-rpc-client"))
-                .isEqualTo(unowned(cluster, Secret.class));
+        assertThat(names(cluster.all(Secret.class))).isEqualTo(unowned(cluster, Secret.class));
         assertThat(cluster.all(StatefulSet.class))
                 .extracting(set ->
                         set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted())

@@ -191,6 +191,11 @@ final class ScriptedNodes implements AutoCloseable {
         return network.height();
     }
 
+    /** Tenths of a second in which too few masternodes were live. */
+    synchronized long stepsWithoutQuorum() {
+        return network.stepsWithoutQuorum();
+    }
+
     synchronized long missedSlots() {
         return network.missedSlots();
     }

@@ -232,9 +232,10 @@ final class TestCluster implements AutoCloseable {
 
     /** The last thing that the scripted controllers write of a new network. */
     private boolean isCounted() {
-        int pods = all(Pod.class).size();
-        return all(PodDisruptionBudget.class).stream()
-                .allMatch(budget -> budget.getStatus().getCurrentHealthy() == pods);
+        return all(Pod.class).size()
+                == all(PodDisruptionBudget.class).stream()
+                        .mapToInt(budget -> budget.getStatus().getCurrentHealthy())
+                        .sum();
     }
 
     static boolean isComplete(TimeNetworkStatus status) {

@@ -90,9 +90,9 @@ class UnreadableSpecIT {
 
         network.delete();
 
-        await("only the retained left", () -> cluster.versions().size() == 8);
+        await("only the retained left", () -> cluster.versions().size() == 9);
         assertThat(cluster.all(PersistentVolumeClaim.class)).hasSize(2);
-        assertThat(cluster.all(Secret.class)).hasSize(5);
+        assertThat(cluster.all(Secret.class)).hasSize(6);
         assertThat(cluster.find(ConfigMap.class, "testnet-genesis")).isPresent();
     }
 

@@ -1,0 +1,130 @@
+package io.timecoin.operator.controller.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.MasternodePool;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Random sequences of what owners do. {@code -Dsequences=N} runs more of them, and {@code -DfirstSequence=N} others. */
+@ExtendWith(ApiServer.class)
+@Execution(ExecutionMode.CONCURRENT)
+class GeneratedActionsIT {
+    private static final int ACTIONS = 8;
+
+    /** With any of these, a rollout goes no further by itself. */
+    private static final Set<String> RESTING =
+            Set.of(
+                    "AsExpected",
+                    "RolledBack",
+                    "Failed",
+                    "Paused",
+                    "Hibernated",
+                    "AwaitingPromotion");
+
+    /** A masternode that is stopped for its repair uses up the budget of a wave. */
+    private static final String WAITS_FOR_REPAIR = "(asleep)";
+
+    static IntStream seeds() {
+        int first = Integer.getInteger("firstSequence", 0);
+        return IntStream.range(first, first + Integer.getInteger("sequences", 2));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void nothingRetainedIsLostTheQuorumHoldsAndTheStatusConverges(
+            int seed, ApiServer.Running server) throws IOException {
+        Random random = new Random(seed * 7_919L);
+        List<RandomOwner.Action> done = new ArrayList<>();
+        try (TestCluster cluster = TestCluster.installed(server, TestCluster.YAML)) {
+            cluster.bootstrap(RandomOwner.YAML);
+            RandomOwner owner = new RandomOwner(cluster, random);
+            long withoutQuorum = cluster.nodes.stepsWithoutQuorum();
+            while (done.size() < ACTIONS) {
+                Set<String> retained = owner.retains() ? keysAndVolumes(cluster) : Set.of();
+
+                done.add(owner.act());
+                // Otherwise the next action meets this one half done.
+                if (random.nextBoolean()) {
+                    cluster.await("at rest after " + done, status -> isAtRest(status, owner));
+                }
+
+                if (owner.retains()) {
+                    assertThat(keysAndVolumes(cluster)).as("after %s", done).containsAll(retained);
+                }
+                if (!done.contains(RandomOwner.Action.HIBERNATE)
+                        && !done.contains(RandomOwner.Action.RECREATE)) {
+                    assertThat(cluster.nodes.stepsWithoutQuorum())
+                            .as("after %s", done)
+                            .isEqualTo(withoutQuorum);
+                }
+            }
+            owner.letItRun();
+            assertRunsItsSpec(cluster, done);
+        }
+    }
+
+    private static boolean isAtRest(TimeNetworkStatus status, RandomOwner owner) {
+        return owner.isHibernated()
+                ? status.phase() == Phase.HIBERNATED
+                : status.conditions().stream()
+                        .anyMatch(one ->
+                                one.getType().equals("RolloutComplete")
+                                        && (RESTING.contains(one.getReason())
+                                                || one.getMessage().contains(WAITS_FOR_REPAIR)));
+    }
+
+    private static void assertRunsItsSpec(TestCluster cluster, List<RandomOwner.Action> done) {
+        TimeNetworkSpec spec = cluster.find(TimeNetwork.class, "testnet").orElseThrow().getSpec();
+        int nodes = spec.masternodes().stream().mapToInt(MasternodePool::replicas).sum();
+        TimeNetworkStatus status =
+                cluster.await(
+                        "running its spec after " + done,
+                        now ->
+                                now.masternodes() != null
+                                        && now.masternodes().ready() == nodes
+                                        && Stream.of("Ready", "RolloutComplete", "Scaled")
+                                                .allMatch(type -> isTrue(now, type)));
+
+        assertThat(status.image()).as("after %s", done).isEqualTo(spec.image());
+        cluster.awaitTrue(
+                "without Pods of nodes that have left",
+                () -> cluster.all(Pod.class).size() == nodes);
+        assertThat(cluster.all(Pod.class))
+                .as("after %s", done)
+                .extracting(pod -> pod.getSpec().getContainers().getFirst().getImage())
+                .containsOnly(spec.image());
+    }
+
+    private static boolean isTrue(TimeNetworkStatus status, String type) {
+        return status.conditions().stream()
+                .anyMatch(one -> one.getType().equals(type) && one.getStatus().equals("True"));
+    }
+
+    private static Set<String> keysAndVolumes(TestCluster cluster) {
+        return Stream.<HasMetadata>concat(
+                        cluster.all(Secret.class).stream(),
+                        cluster.all(PersistentVolumeClaim.class).stream())
+                .map(object -> object.getMetadata().getName() + " " + object.getMetadata().getUid())
+                .collect(Collectors.toSet());
+    }
+}

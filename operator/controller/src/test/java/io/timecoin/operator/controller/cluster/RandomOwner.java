@@ -1,0 +1,191 @@
+package io.timecoin.operator.controller.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.rollout.pass.Promotions;
+import io.timecoin.operator.rollout.simulation.Behaviour;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+
+/** Does to a network what owners do, and keeps the manifest that they would have. */
+final class RandomOwner {
+    static final String YAML =
+            TestCluster.YAML
+                    .replace("blockInterval: 1s", "blockInterval: 1s, admission: Free")
+                    .replace(
+                            "tier: Free}", "tier: Free}\n  - {name: rpc, tier: None, replicas: 1}");
+
+    enum Action {
+        UPGRADE,
+        BAD_IMAGE,
+        PAUSE,
+        HOLD,
+        PROMOTE,
+        SCALE_VOTERS,
+        SCALE_RPC_NODES,
+        HIBERNATE,
+        RECLAIM,
+        REPAIR,
+        BACK_UP,
+        DELETE_AN_OBJECT,
+        KILL_THE_OPERATOR,
+        RECREATE
+    }
+
+    private final TestCluster cluster;
+    private final Random random;
+    private final ObjectNode manifest;
+    private final ObjectNode spec;
+    private final ObjectNode rollout;
+    private int releases;
+    private Behaviour image = Behaviour.GOOD;
+    private boolean retains;
+
+    RandomOwner(TestCluster cluster, Random random) throws IOException {
+        this.cluster = cluster;
+        this.random = random;
+        manifest = (ObjectNode) new YAMLMapper().readTree(YAML);
+        spec = manifest.withObject("/spec");
+        rollout = spec.withObject("/rollout");
+    }
+
+    /** Does one thing, or undoes it, and waits until the operator has seen that. */
+    Action act() {
+        Action action = any(List.of(Action.values()));
+        switch (action) {
+            case UPGRADE -> release(Behaviour.GOOD);
+            case BAD_IMAGE -> release(Behaviour.CRASHES);
+            case PAUSE -> rollout.put("paused", !rollout.path("paused").asBoolean());
+            case HOLD -> rollout.put("canary", 1).put("promotion", "Manual");
+            case PROMOTE ->
+                    Optional.ofNullable(cluster.status().rollout())
+                            .ifPresent(current ->
+                                    annotate(Promotions.ANNOTATION, Promotions.valueFor(current)));
+            case SCALE_VOTERS ->
+                    spec.withObject("/masternodes/2").put("replicas", random.nextInt(1, 3));
+            case SCALE_RPC_NODES ->
+                    spec.withObject("/masternodes/3").put("replicas", random.nextInt(1, 4));
+            case HIBERNATE -> spec.put("hibernated", !isHibernated());
+            case RECLAIM -> retain(!retains);
+            case REPAIR -> repair(!spec.has("hibernate"));
+            case BACK_UP ->
+                    spec.putObject("backup").put("schedule", "@daily").put("claimName", "backups");
+            case DELETE_AN_OBJECT -> deleteAnObject();
+            case KILL_THE_OPERATOR -> {
+                cluster.stopOperator();
+                cluster.startOperator();
+            }
+            case RECREATE -> recreate();
+        }
+        apply();
+        return action;
+    }
+
+    /** Takes back whatever keeps the network from running its spec. */
+    void letItRun() {
+        spec.put("hibernated", false);
+        rollout.put("paused", false).put("promotion", "Automatic");
+        repair(false);
+        if (image != Behaviour.GOOD) {
+            release(Behaviour.GOOD);
+        }
+        apply();
+    }
+
+    boolean retains() {
+        return retains;
+    }
+
+    boolean isHibernated() {
+        return spec.path("hibernated").asBoolean();
+    }
+
+    private void release(Behaviour behaviour) {
+        image = behaviour;
+        spec.put("image", "time-node:1.0." + ++releases);
+    }
+
+    private void annotate(String key, String value) {
+        manifest.withObject("/metadata/annotations").put(key, value);
+    }
+
+    private void retain(boolean now) {
+        retains = now;
+        spec.path("masternodes")
+                .forEach(pool ->
+                        pool.withObject("/storage").put("reclaim", now ? "Retain" : "Delete"));
+    }
+
+    private void repair(boolean now) {
+        if (now) {
+            spec.putArray("hibernate").add("gold-1");
+            annotate("time-coin.io/repair", "gold-1 verify");
+        } else {
+            spec.remove("hibernate");
+            manifest.withObject("/metadata/annotations").remove("time-coin.io/repair");
+        }
+    }
+
+    /** One that the operator can make again. */
+    private void deleteAnObject() {
+        List<? extends HasMetadata> objects =
+                cluster
+                        .all(
+                                any(
+                                        List.of(
+                                                Service.class,
+                                                ConfigMap.class,
+                                                PodDisruptionBudget.class,
+                                                ControllerRevision.class)))
+                        .stream()
+                        .filter(object -> !object.getMetadata().getName().equals("testnet-genesis"))
+                        .toList();
+        if (!objects.isEmpty()) {
+            cluster.remove(any(objects));
+        }
+    }
+
+    /** Scripted nodes cannot begin another chain, so the data is retained. It returns with an image that starts. */
+    private void recreate() {
+        retain(true);
+        repair(false);
+        apply();
+        cluster.deleteNetwork();
+        cluster.awaitTrue("deleted", () -> cluster.all(StatefulSet.class).isEmpty());
+        release(Behaviour.GOOD);
+    }
+
+    private void apply() {
+        cluster.apply(manifest.toString(), image);
+        Long generation =
+                cluster.find(TimeNetwork.class, "testnet")
+                        .orElseThrow()
+                        .getMetadata()
+                        .getGeneration();
+        cluster.await("observed", status -> generation.equals(status.observedGeneration()));
+        if (!spec.has("hibernate")) {
+            endRepair();
+        }
+    }
+
+    /** No controller runs Jobs here, and the masternode stays down until its Job ends. */
+    private void endRepair() {
+        cluster.find(Job.class, "testnet-repair").ifPresent(cluster::succeed);
+        cluster.awaitTrue(
+                "without a repair", () -> cluster.find(Job.class, "testnet-repair").isEmpty());
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
