@@ -25,6 +25,12 @@
   <!-- The first import of an artifact wins: Quarkus decides all versions but those of Jackson and Fabric8. -->
   <dependencyManagement>
     <dependencies>
+      <!-- Only tests have it, for CEL, which refuses the older one of Quarkus. -->
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>4.35.1</version>
+      </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
