@@ -93,6 +93,7 @@ class JoinIT {
                                             Set.of(
                                                     "ConfigMap/" + names.genesis(),
                                                     "Secret/" + funding,
+                                                    "Secret/" + names.rpcClientSecret(),
                                                     "Secret/" + names.keySecret("watch-0"),
                                                     "Secret/" + names.keySecret("bronze-0"),
                                                     "PersistentVolumeClaim/" + volume)));
