@@ -149,7 +149,7 @@ abstract class ConsoleScenarios {
             assertThat(network.desired().orElseThrow().getSpec().rollout().paused()).isTrue();
             page.locator("#go-on").click();
             assertThat(page.locator(".node.good").first()).isVisible();
-            assertThat(page.locator(".gates .waits")).isVisible();
+            assertThat(page.locator(".gates .waits").first()).isVisible();
             takePicture(page, "rollout");
 
             timenet.run("up").succeeded();
