@@ -2,7 +2,7 @@ package io.timecoin.cli;
 
 import java.util.List;
 
-/** Ends a command. The message says what is wrong and what to do; people see nothing else of it. */
+/** Aborts a command with an exit code. Only the message is printed, so it must say what is wrong and what to do. */
 public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -28,9 +28,9 @@ public final class CommandException extends RuntimeException {
     }
 
     /**
-     * What was asked for is wrong for each of these reasons.
+     * Rejects input for each of these reasons.
      *
-     * @param source what is refused
+     * @param source names the rejected input
      */
     public static CommandException refused(String source, List<String> reasons) {
         return new CommandException(
@@ -39,22 +39,22 @@ public final class CommandException extends RuntimeException {
                 reasons);
     }
 
-    /** What was asked for is wrong. */
+    /** Reports invalid input. */
     public static CommandException badInput(String message) {
         return new CommandException(ExitCode.BAD_INPUT, message);
     }
 
-    /** What was asked for is not there or does not run. */
+    /** Reports that the target does not exist or is not running. */
     public static CommandException notFound(String message) {
         return new CommandException(ExitCode.NOT_FOUND, message);
     }
 
-    /** What was asked for was tried and did not succeed. */
+    /** Reports that the operation was attempted and failed. */
     public static CommandException failed(String message) {
         return new CommandException(ExitCode.FAILED, message);
     }
 
-    /** What is wrong, one thing each. */
+    /** Returns the individual problems. */
     public List<String> reasons() {
         return reasons;
     }

@@ -6,10 +6,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/**
- * A command and its subcommands, whose parsers are built on demand. Building all of them would slow every
- * short command.
- */
+/** Holds a command and its subcommands, and builds their parsers on demand. Building all would slow every command. */
 public record CommandTree(
         String name, Supplier<CommandLine> parser, List<CommandTree> subcommands) {
     /** A command, annotated with {@link Command}, and its subcommands. */
@@ -26,8 +23,8 @@ public record CommandTree(
     }
 
     /**
-     * The parser for these arguments. It has only the subcommand that they start with; if they start with none, it has all,
-     * for the help and for suggestions.
+     * Builds the parser for these arguments. It has only the subcommand that they start with; if they start with none,
+     * it has all, for the help and for suggestions.
      */
     public CommandLine commandLine(List<String> arguments) {
         CommandLine command = parser.get();

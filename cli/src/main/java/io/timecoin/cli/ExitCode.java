@@ -2,7 +2,7 @@ package io.timecoin.cli;
 
 import io.timecoin.api.text.CheckedOutput;
 
-/** What the process ends with; documented in {@code timenet --help}. */
+/** Lists the process exit codes, which {@code timenet --help} documents. */
 public enum ExitCode {
     OK(0),
     FAILED(1),

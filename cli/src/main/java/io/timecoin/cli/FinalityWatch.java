@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for the finality of one transaction, from before it is sent. */
+/** Waits for the finality of one transaction. Open it before the transaction is sent. */
 public final class FinalityWatch implements AutoCloseable {
     private final RpcSocket socket;
     private final CompletableFuture<Outcome> reached;
@@ -25,19 +25,19 @@ public final class FinalityWatch implements AutoCloseable {
     }
 
     /**
-     * Finality as it was told.
+     * Holds the node's finality notification.
      *
-     * @param millis since the watch began
-     * @param approvals in the certificate
+     * @param millis the time since the watch was opened
+     * @param approvals the number of approvals in the certificate
      */
     public record Outcome(long millis, int approvals, int masternodes) {
-        /** The outcome for people. */
+        /** Returns a human-readable summary. */
         public String sentence() {
             return "final in " + millis + " ms, certificate " + approvals + "/" + masternodes;
         }
     }
 
-    /** Begins to watch. */
+    /** Subscribes to the transaction's finality. */
     public static FinalityWatch of(NodeAccess node, Hash txid)
             throws RpcException, InterruptedException {
         long start = System.nanoTime();
@@ -60,7 +60,7 @@ public final class FinalityWatch implements AutoCloseable {
                 event.path("masternodes").asInt());
     }
 
-    /** Nothing if it takes longer. */
+    /** Waits for finality; empty on timeout. */
     public Optional<Outcome> await(Duration atMost) throws InterruptedException {
         try {
             return Optional.of(reached.get(atMost.toMillis(), TimeUnit.MILLISECONDS));

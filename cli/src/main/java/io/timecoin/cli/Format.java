@@ -1,6 +1,6 @@
 package io.timecoin.cli;
 
-/** How a command prints its result. */
+/** Selects the output format of a command. */
 public enum Format {
     TEXT,
     JSON

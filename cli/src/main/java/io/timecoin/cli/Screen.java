@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The whole of a terminal, redrawn in place. What stood there comes back at the end, also after Ctrl-C. */
+/** Draws a full-screen view in the terminal. The previous content is restored on close, and on Ctrl-C. */
 public final class Screen implements AutoCloseable {
-    /** The second screen that terminals have for this, without a cursor; lines that are too long are cut. */
+    /** Switches to the alternate screen, hides the cursor and disables line wrapping. */
     private static final String BEGIN = "\u001b[?1049h\u001b[?25l\u001b[?7l";
 
     private static final String END = "\u001b[?7h\u001b[?25h\u001b[?1049l";
@@ -20,19 +20,19 @@ public final class Screen implements AutoCloseable {
     private final Thread interrupted = new Thread(this::restore);
     private boolean restored;
 
-    /** Begins to draw on a terminal that redraws. */
+    /** Enters full-screen mode; the terminal must support redrawing. */
     public Screen(Terminal terminal) {
         out = terminal.out();
         Runtime.getRuntime().addShutdownHook(interrupted);
         write(BEGIN);
     }
 
-    /** How many characters fit. */
+    /** A terminal's size in characters. */
     public record Size(int rows, int columns) {
-        /** What every terminal has. */
+        /** The fallback if the size is unknown. */
         static final Size USUAL = new Size(24, 80);
 
-        /** Reads what {@code stty size} says; some terminals do not know. */
+        /** Parses the output of {@code stty size}; some terminals report no size. */
         static Size parse(String text) {
             if (!text.strip().matches("[1-9][0-9]{0,4} [1-9][0-9]{0,4}")) {
                 return USUAL;
@@ -42,7 +42,7 @@ public final class Screen implements AutoCloseable {
         }
     }
 
-    /** The size of this process's terminal, which a person may change at any time. */
+    /** Returns the current size of this process's terminal, which can be resized at any time. */
     public static Size size() {
         try {
             Process stty =
@@ -57,9 +57,9 @@ public final class Screen implements AutoCloseable {
         }
     }
 
-    /** Shows these lines, one or more, and nothing else. */
+    /** Replaces the screen's content with these lines; there must be at least one. */
     public void draw(List<String> lines) {
-        // Clearing comes before the text: after the last column it would take a character away.
+        // Clear before writing: clearing after the last column would erase its character.
         String above =
                 lines.stream()
                         .limit(lines.size() - 1L)

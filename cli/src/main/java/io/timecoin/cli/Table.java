@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lines and columns of text, each column as wide as it needs. */
+/** Formats rows of text as aligned columns. */
 public record Table(List<String> header, List<List<String>> rows) {
     private static final String GAP = "  ";
 

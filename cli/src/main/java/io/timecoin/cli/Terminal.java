@@ -13,26 +13,26 @@ import java.util.Optional;
 import picocli.CommandLine;
 
 /**
- * Where a command writes, and reads what it has asked.
+ * Holds the standard streams of a command.
  *
- * @param out results
- * @param err what is said besides
- * @param interactive whether a person watches, so that a question may be asked
- * @param in what that person types
- * @param drawing what may be shown besides one line after the other
+ * @param out receives results
+ * @param err receives diagnostics and prompts
+ * @param interactive whether a user is at a terminal and can be prompted
+ * @param in the user's input
+ * @param drawing the terminal's capabilities
  */
 public record Terminal(
         PrintStream out, PrintStream err, boolean interactive, InputStream in, Drawing drawing) {
-    /** What a terminal can do. */
+    /** The capabilities of a terminal. */
     public enum Drawing {
-        /** Nothing: it is none, or a dumb one. */
+        /** Not a terminal, or a dumb one. */
         NONE,
-        /** Lines are redrawn in place. */
+        /** Lines can be redrawn in place. */
         PLAIN,
-        /** In colours too. */
+        /** Lines can be redrawn, and colours are allowed. */
         COLOURED;
 
-        /** As the variables TERM and NO_COLOR ask. */
+        /** Derives the capabilities from TERM and NO_COLOR. */
         static Drawing of(Map<String, String> environment) {
             String type = environment.getOrDefault("TERM", "dumb");
             if (type.isEmpty() || type.equals("dumb")) {
@@ -42,12 +42,12 @@ public record Terminal(
         }
     }
 
-    /** Where a person watches, lines can be redrawn. */
+    /** Creates a terminal that can redraw lines if it is interactive. */
     public Terminal(PrintStream out, PrintStream err, boolean interactive, InputStream in) {
         this(out, err, interactive, in, interactive ? Drawing.PLAIN : Drawing.NONE);
     }
 
-    /** Streams on which nobody answers. */
+    /** Creates a terminal without input. */
     public Terminal(PrintStream out, PrintStream err, boolean interactive) {
         this(out, err, interactive, InputStream.nullInputStream());
     }
@@ -75,12 +75,12 @@ public record Terminal(
                 : code;
     }
 
-    /** Whether some of the result could not be written. A closed pipe does not count. */
+    /** Whether a write to standard output has failed. A closed pipe does not count. */
     public boolean outFailed() {
         return failed(out);
     }
 
-    /** Whether some of what was said besides could not be written. A closed pipe does not count. */
+    /** Whether a write to standard error has failed. A closed pipe does not count. */
     public boolean errFailed() {
         return failed(err);
     }
@@ -94,17 +94,17 @@ public record Terminal(
         return drawing != Drawing.NONE;
     }
 
-    /** One line of the result. */
+    /** Prints a line to standard output. */
     public void print(String line) {
         out.println(line);
     }
 
-    /** One line besides the result. */
+    /** Prints a line to standard error. */
     public void say(String line) {
         err.println(line);
     }
 
-    /** Whether a person agrees: {@code y} or {@code yes}, and nothing else, means that. */
+    /** Prompts for confirmation; only {@code y} or {@code yes} confirms. */
     public boolean agrees(String question) throws IOException {
         err.print(question + " [y/N] ");
         err.flush();
@@ -112,7 +112,7 @@ public record Terminal(
         return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
     }
 
-    /** Byte by byte: what follows the line is for who asks next. */
+    /** Reads a line unbuffered, so that later input remains for the next prompt. */
     private String line() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int next = in.read();

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what people type, or paste together with what stood around it. */
+/** Parses addresses, IDs and amounts that users type or paste, tolerating stray quotes and white space. */
 public final class Typed {
-    /** White space of any script, invisible characters and quotes: no address and no id has one, wherever it stands. */
+    /** Unicode white space, invisible characters and quotes, none of which occur in an address or ID. */
     private static final Pattern DECORATION =
             Pattern.compile("[\\s\\p{Z}\\p{Cf}\"'`\u201c\u201d\u201e\u2018\u2019\u00ab\u00bb]");
 
     private static final Pattern TRANSACTION = Pattern.compile("[0-9a-fA-F]{64}");
 
-    /** How links to wallets begin. */
+    /** The URI scheme of payment links. */
     private static final Pattern SCHEME = Pattern.compile("^time:(//)?", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern UNIT =
@@ -25,7 +25,7 @@ public final class Typed {
 
     private static final Pattern DECIMAL_COMMA = Pattern.compile("([0-9]+),([0-9]+)");
 
-    /** Thousands in groups of three, and perhaps another mark before the decimals: 1 000 or 1.500.000,5. */
+    /** A number with thousands separators and an optional decimal mark, such as 1 000 or 1.500.000,5. */
     private static final Pattern GROUPED =
             Pattern.compile(
                     "(?<whole>[1-9][0-9]{0,2}(?<mark>[ ',._])[0-9]{3}(?:\\k<mark>[0-9]{3})*)"
@@ -33,15 +33,15 @@ public final class Typed {
 
     private Typed() {}
 
-    /** An address, an id or other hex without what came along with it. */
+    /** Strips white space, quotes and the URI scheme from an address, ID or other hex text. */
     public static String token(String text) {
         return SCHEME.matcher(DECORATION.matcher(text).replaceAll("")).replaceFirst("");
     }
 
     /**
-     * The id of a transaction.
+     * Parses a transaction ID.
      *
-     * @throws CommandException if it is none
+     * @throws CommandException if it is invalid
      */
     public static Hash transactionId(String text) {
         String id = token(text);
@@ -53,9 +53,9 @@ public final class Typed {
     }
 
     /**
-     * An address.
+     * Parses an address.
      *
-     * @throws CommandException if it is none
+     * @throws CommandException if it is invalid
      */
     public static Address address(String text) {
         try {
@@ -66,9 +66,9 @@ public final class Typed {
     }
 
     /**
-     * Units of an amount in TIME, with the marks for thousands and decimals of any country.
+     * Parses an amount of TIME into base units, accepting common thousands and decimal separators.
      *
-     * @throws CommandException if it is no amount, or could be two; the message names both
+     * @throws CommandException if it is invalid or ambiguous; the message then gives both readings
      */
     public static long amount(String text) {
         String bare = text.replaceAll("[\\s\\p{Z}]", " ").replace('\u2019', '\'').strip();
@@ -80,7 +80,7 @@ public final class Typed {
         }
     }
 
-    /** The same number with a point before its decimals and no other mark; itself if it is none. */
+    /** Normalizes a number to digits and a decimal point; returns other text unchanged. */
     private static String plain(String number) {
         Matcher comma = DECIMAL_COMMA.matcher(number);
         Matcher grouped = GROUPED.matcher(number);

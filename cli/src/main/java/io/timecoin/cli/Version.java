@@ -9,7 +9,7 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The version of this build, which Maven takes from the root pom, and the answer to {@code --version}. */
+/** Provides the version for {@code --version}, which Maven takes from the root pom. */
 public final class Version implements IVersionProvider {
     /** Such as {@code 1.2.3}; also the default tag of images. */
     public static final String NUMBER = read();

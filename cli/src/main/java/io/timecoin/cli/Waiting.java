@@ -3,7 +3,7 @@ package io.timecoin.cli;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition. */
+/** Polls a condition until it holds or a timeout expires. */
 public final class Waiting {
     private static final Duration STEP = Duration.ofMillis(50);
 
@@ -12,13 +12,13 @@ public final class Waiting {
     /**
      * Returns as soon as the condition holds.
      *
-     * @return false if it did not within the limit, or the thread was interrupted
+     * @return false on timeout, or if the thread was interrupted
      */
     public static boolean until(Duration limit, BooleanSupplier condition) {
         return until(limit, STEP, condition);
     }
 
-    /** The same for a condition that costs something, which is checked at this interval. */
+    /** Polls an expensive condition at the given interval. */
     public static boolean until(Duration limit, Duration interval, BooleanSupplier condition) {
         long end = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {

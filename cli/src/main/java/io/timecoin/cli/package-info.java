@@ -1,4 +1,4 @@
-/** What {@code timenet} and {@code time-cli} share: how they read, print, wait and end. */
+/** Input parsing, output, polling and exit codes shared by {@code timenet} and {@code time-cli}. */
 @NullMarked
 package io.timecoin.cli;
 

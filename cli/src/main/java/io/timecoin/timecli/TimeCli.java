@@ -14,9 +14,9 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
 
-/** The command line {@code time-cli}. */
+/** Entry point of {@code time-cli}; maps exceptions to messages and exit codes. */
 public final class TimeCli {
-    /** What a node says of a block, a transaction or an output that it does not know. */
+    /** The RPC error reason for an unknown block, transaction or output. */
     private static final String NOT_FOUND = "NOT_FOUND";
 
     private TimeCli() {}

@@ -18,7 +18,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The command that holds all others. */
+/** Defines the root command of {@code time-cli}. */
 @Command(
         name = "time-cli",
         mixinStandardHelpOptions = true,
@@ -37,12 +37,12 @@ import picocli.CommandLine.Command;
 public final class TimeCliCommand {
     private TimeCliCommand() {}
 
-    /** The whole command line, working with this machine. */
+    /** Builds the parser with all subcommands. */
     public static CommandLine commandLine(Machine machine) {
         return commandLine(machine, List.of());
     }
 
-    /** As much of the command line as these arguments need. */
+    /** Builds only the part of the parser that these arguments need. */
     static CommandLine commandLine(Machine machine, List<String> arguments) {
         List<CommandTree> commands = new ArrayList<>();
         OpenRpc document = OpenRpc.read();

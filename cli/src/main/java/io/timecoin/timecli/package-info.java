@@ -1,4 +1,4 @@
-/** The program {@code time-cli} for people who use a network, as {@code timenet} is for people who run one. */
+/** {@code time-cli}, the wallet and RPC client for users of a network; {@code timenet} is for its operators. */
 @NullMarked
 package io.timecoin.timecli;
 

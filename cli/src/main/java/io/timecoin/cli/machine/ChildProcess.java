@@ -7,8 +7,8 @@ import java.util.List;
 /** Starts processes that never outlive this one, even if it is killed with SIGKILL. */
 public final class ChildProcess {
     /**
-     * The shell becomes the program, and leaves a watcher that reads the pipe from this process. The kernel closes the
-     * pipe when this process ends, and the watcher then kills the program.
+     * The shell execs the program, and leaves a watcher that reads the pipe from this process. The kernel closes the
+     * pipe when this process exits, and the watcher then kills the program.
      */
     private static final String WATCHED =
             """

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The folders of timenet, by the XDG base directory rules.
+ * Locates timenet's directories according to the XDG Base Directory Specification.
  *
- * @param stateHome {@code $XDG_STATE_HOME}; networks are kept in {@code timenet} there: what changes while they run
- * @param dataHome {@code $XDG_DATA_HOME}; images and installed programs are kept in {@code timenet} there
+ * @param stateHome {@code $XDG_STATE_HOME}; its {@code timenet} directory holds the networks' runtime state
+ * @param dataHome {@code $XDG_DATA_HOME}; its {@code timenet} directory holds images and installed programs
  */
 public record Directories(Path stateHome, Path dataHome) {
     private static final String HOME = "HOME";
@@ -19,10 +19,10 @@ public record Directories(Path stateHome, Path dataHome) {
     private static final String FOLDER = "timenet";
 
     /**
-     * The folders for this environment: those of XDG, else below {@code $HOME}. A relative path is ignored, as the rules of
-     * XDG say.
+     * Resolves the directories from the XDG variables, or else under {@code $HOME}. Relative paths are ignored, as XDG
+     * requires.
      *
-     * @param account home folder of the account that the process runs as, for an environment without {@code $HOME}
+     * @param account the user account's home directory, used if {@code $HOME} is unset
      */
     public static Directories of(Map<String, String> environment, Path account) {
         Path home = base(environment, HOME, account);
@@ -32,10 +32,10 @@ public record Directories(Path stateHome, Path dataHome) {
     }
 
     /**
-     * The folders, as {@link #of} says. Version 1.0.0 went by the account, whatever {@code $HOME} was: what it left there is
-     * named where {@code $HOME} holds nothing yet.
+     * Resolves the directories like {@link #of}. Version 1.0.0 ignored {@code $HOME}, so this warns if only the
+     * account's home directory has networks or a wallet.
      *
-     * @param notices hears where networks or a wallet are
+     * @param notices receives that warning
      */
     public static Directories find(
             Map<String, String> environment, Path account, Consumer<String> notices) {
@@ -60,7 +60,7 @@ public record Directories(Path stateHome, Path dataHome) {
         return given.isAbsolute() ? given : fallback;
     }
 
-    /** The variables that lead another process to the same folders. */
+    /** Returns the variables that give another process the same directories. */
     public Map<String, String> asEnvironment() {
         return Map.of(STATE_HOME, stateHome.toString(), DATA_HOME, dataHome.toString());
     }
@@ -69,12 +69,12 @@ public record Directories(Path stateHome, Path dataHome) {
         return stateHome.resolve(FOLDER).resolve("networks");
     }
 
-    /** Keys of deleted networks whose chains live on. */
+    /** Holds the keys of deleted networks whose chains still run. */
     public Path keptKeys() {
         return stateHome.resolve(FOLDER).resolve("keys");
     }
 
-    /** What belongs to the clusters that were made here. */
+    /** Holds the state of the clusters that were created on this machine. */
     public Path clusters() {
         return stateHome.resolve(FOLDER).resolve("clusters");
     }
@@ -83,7 +83,7 @@ public record Directories(Path stateHome, Path dataHome) {
         return dataHome.resolve(FOLDER).resolve("images");
     }
 
-    /** Copies of the command line that supervisors run from, so that a build never pulls a class from under one. */
+    /** Holds copies of the CLI that supervisors run from, so that a rebuild cannot replace their classes. */
     public Path programs() {
         return dataHome.resolve(FOLDER).resolve("programs");
     }

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Tells sets of files apart by their names, sizes and times, as the JVM does with the jars of a cache. */
+/** Hashes the names, sizes and modification times of files, as the JVM does to validate the jars of a cache. */
 public final class Fingerprint {
     /** Hex digits: enough for the builds of one machine. */
     private static final int DIGITS = 12;
@@ -15,9 +15,9 @@ public final class Fingerprint {
     private Fingerprint() {}
 
     /**
-     * The fingerprint.
+     * Computes the fingerprint.
      *
-     * @param others texts that count besides the files
+     * @param others additional strings to include
      */
     public static String of(List<Path> files, List<String> others) throws IOException {
         StringBuilder content = new StringBuilder();

@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The nodes of networks that {@code timenet} runs on this machine. */
+/** Finds the RPC URLs and cookies of the nodes that {@code timenet} runs on this machine. */
 public record LocalNodes(Machine machine) {
     private static final URI USUAL = URI.create("http://127.0.0.1:24101");
 
-    /** Where a node in a container keeps its data. */
+    /** The cookie file of a node that runs in a container. */
     private static final Path COOKIE_OF_AN_IMAGE = Path.of("/var/lib/time/rpc.cookie");
 
-    /** A node with its RPC port. */
     private record LocalNode(NodeFolder folder, int port) {
         boolean runs() {
             return folder.running().isPresent();
@@ -30,7 +29,7 @@ public record LocalNodes(Machine machine) {
         }
     }
 
-    /** A node that runs of the network with this name. */
+    /** Returns the URL of a running node of the named network. */
     public URI of(String name) {
         NetworkFolder network = machine.networks().existing(Optional.of(name));
         return running(network).stream()
@@ -40,7 +39,7 @@ public record LocalNodes(Machine machine) {
                                 "no masternode of " + name + " runs; timenet up brings it up"));
     }
 
-    /** A node that runs of the network of this chain; nothing if there is no such network on this machine. */
+    /** Returns the URL of a running node of this chain; empty if no local network has that chain. */
     public Optional<URI> of(Hash chainId) {
         return machine.networks().all().stream()
                 .filter(network -> isOf(chainId, network))
@@ -55,9 +54,9 @@ public record LocalNodes(Machine machine) {
     }
 
     /**
-     * A node of the only network that runs here, or the usual place.
+     * Returns the URL of a node of the only running network, or the default URL if none runs.
      *
-     * @throws CommandException if there are several
+     * @throws CommandException if several networks run
      */
     public URI only() {
         List<NetworkFolder> networks =
@@ -74,17 +73,17 @@ public record LocalNodes(Machine machine) {
         return networks.isEmpty() ? USUAL : running(networks.getFirst()).getFirst();
     }
 
-    /** All nodes of a network that run. */
+    /** Returns the URLs of a network's running nodes. */
     public List<URI> running(NetworkFolder network) {
         return nodes(List.of(network)).filter(LocalNode::runs).map(LocalNode::uri).toList();
     }
 
-    /** A node of this machine with what opens it; one that has left the network has nothing. */
+    /** Returns a local node's URL with its cookie; a node that has left the network has none. */
     public NodeAccess access(URI uri) {
         return new NodeAccess(uri, cookie(uri).flatMap(StateFiles::readText).map(String::strip));
     }
 
-    /** The cookie of the node at a URL, if it is one of this machine. */
+    /** Returns the cookie file of the local node at this URL, or else the container's cookie file, if readable. */
     public Optional<Path> cookie(URI uri) {
         return nodes(machine.networks().all())
                 .filter(node -> isLoopback(uri) && node.port() == uri.getPort())

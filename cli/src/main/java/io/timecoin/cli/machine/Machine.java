@@ -7,10 +7,10 @@ import java.time.Clock;
 import java.util.Optional;
 
 /**
- * What commands work with.
+ * Holds the environment that commands run in: directories, clock and terminal.
  *
- * @param java the Java that nodes and supervisors run on
- * @param checkout the project that this command line was built from, where there is one
+ * @param java the Java executable for nodes and supervisors
+ * @param checkout the source checkout that this CLI was built from, if any
  */
 public record Machine(
         Directories directories,
@@ -18,7 +18,7 @@ public record Machine(
         Optional<Path> checkout,
         Clock clock,
         Terminal terminal) {
-    /** This machine, as the launcher describes it. */
+    /** Creates the context from this process's environment and the launcher's system properties. */
     public static Machine ofProcess() {
         Terminal terminal = Terminal.ofProcess();
         return new Machine(
@@ -30,7 +30,7 @@ public record Machine(
                 terminal);
     }
 
-    /** This machine with its state and data in a folder apart; what commands print there is no result of this one. */
+    /** Returns a non-interactive context with state and data under this folder, and all output on standard error. */
     public Machine in(Path folder) {
         return new Machine(
                 new Directories(folder.resolve("state"), folder.resolve("data")),
@@ -45,9 +45,9 @@ public record Machine(
     }
 
     /**
-     * The project that images are built from.
+     * Returns the source checkout that images are built from.
      *
-     * @throws CommandException if this command line runs without one
+     * @throws CommandException if this CLI runs without one
      */
     public Path requireCheckout() {
         return checkout.orElseThrow(() ->

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which network a command means.
+ * Selects the network that a command applies to.
  *
- * @param known names of the networks that there are
- * @param place where they are, in words after "on"
+ * @param known the names of the existing networks
+ * @param place their location, which follows "on" in messages
  */
 public record NetworkChoice(List<String> known, String place) {
-    /** Where {@code -n} is not given and there is more than one network, or none. */
+    /** The name used if {@code -n} is omitted and there is not exactly one network. */
     public static final String DEFAULT_NAME = "testnet";
 
     public NetworkChoice {
@@ -31,7 +31,7 @@ public record NetworkChoice(List<String> known, String place) {
                                         .formatted(meant(name), place, inWords())));
     }
 
-    /** The same; nothing if there is no such network. */
+    /** Like {@link #choose}, but empty if there is no such network. */
     public Optional<String> find(Optional<String> name) {
         return Optional.of(meant(name)).filter(known::contains);
     }

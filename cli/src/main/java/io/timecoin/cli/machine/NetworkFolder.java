@@ -13,26 +13,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The folder of one network: what is wanted, what was seen, and the folders of its masternodes. */
+/** Gives access to a local network's directory: its spec, its status and its masternodes' directories. */
 public record NetworkFolder(Path path) {
-    /** Commands hold the lock for a moment, an image build for longer. */
+    /** Most commands hold the lock briefly; an image build holds it longer. */
     private static final Duration LOCK_PATIENCE = Duration.ofSeconds(30);
 
     public String name() {
         return path.getFileName().toString();
     }
 
-    /** True once something was wanted of this network. */
+    /** Whether a desired state has been stored. */
     public boolean exists() {
         return Files.exists(desiredFile());
     }
 
-    /** The network as it was wanted last. */
+    /** Returns the current desired state. */
     public Optional<TimeNetwork> desired() {
         return StateFiles.readText(desiredFile()).map(TimeNetworkCodec::parse);
     }
 
-    /** When that was written, in milliseconds since 1970; 0 if it is not known. */
+    /** Returns when the desired state was written, in epoch milliseconds; 0 if unknown. */
     public long desiredAt() {
         return desiredFile().toFile().lastModified();
     }
@@ -41,7 +41,7 @@ public record NetworkFolder(Path path) {
         StateFiles.writeText(desiredFile(), TimeNetworkCodec.toYaml(network));
     }
 
-    /** The network as the file said that was applied last; commands may have changed what is wanted since. */
+    /** Returns the last applied manifest; commands may have changed the desired state since. */
     public Optional<TimeNetwork> applied() {
         return StateFiles.readText(appliedFile()).map(TimeNetworkCodec::parse);
     }
@@ -58,13 +58,13 @@ public record NetworkFolder(Path path) {
         return path.resolve("network.yaml");
     }
 
-    /** What was seen of it last; an empty status before the first look. */
+    /** Returns the stored status, which is empty before the first reconcile. */
     public TimeNetworkStatus status() {
         return StateFiles.read(statusFile(), TimeNetworkStatus.class)
                 .orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
-    /** For the supervisor only. */
+    /** Stores the status; only the supervisor may call this. */
     public void setStatus(TimeNetworkStatus status) {
         StateFiles.write(statusFile(), status);
     }
@@ -73,7 +73,7 @@ public record NetworkFolder(Path path) {
         return path.resolve("status.json");
     }
 
-    /** Touched by the supervisor after each look. */
+    /** The file that the supervisor touches after each reconcile. */
     public Path lastLook() {
         return path.resolve("last-look");
     }
@@ -91,7 +91,7 @@ public record NetworkFolder(Path path) {
         return revisions().resolve(id + ".json");
     }
 
-    /** The folder with a file for each revision that the network was given. */
+    /** The folder with one file per revision. */
     public Path revisions() {
         return path.resolve("revisions");
     }
@@ -104,20 +104,20 @@ public record NetworkFolder(Path path) {
         return path.resolve("supervisor.json");
     }
 
-    /** Held by the supervisor for as long as it lives. */
+    /** The lock that the supervisor holds while it runs. */
     public Path supervisorLock() {
         return path.resolve("supervisor.lock");
     }
 
-    /** Held by a command while it changes what is wanted. */
+    /** The lock that a command holds while it changes the desired state. */
     public Path commandLock() {
         return path.resolve("command.lock");
     }
 
     /**
-     * Lets one command at a time change the network.
+     * Acquires the lock that serializes changes to the network.
      *
-     * @throws CommandException if another one does not end soon
+     * @throws CommandException if another command does not release it in time
      */
     public StateLock takeCommandLock() {
         return StateLock.take(commandLock(), LOCK_PATIENCE)
@@ -127,27 +127,27 @@ public record NetworkFolder(Path path) {
                                         .formatted(name())));
     }
 
-    /** The key that the coins of a test network belong to, in PEM. */
+    /** The funding key in PEM. */
     public Path fundingKey() {
         return path.resolve("funding.pem");
     }
 
-    /** Held while coins of that key are spent. */
+    /** The lock that is held while the funding key's coins are spent. */
     public Path fundingLock() {
         return path.resolve("funding.lock");
     }
 
-    /** Holds the transactions by which masternodes joined and left. */
+    /** Holds the masternodes' registration and deregistration transactions. */
     public Path registrations() {
         return path.resolve("registrations");
     }
 
-    /** Where the console of the network answers, and what opens its buttons. */
+    /** Holds the console's address and key. */
     public Path console() {
         return path.resolve("console.json");
     }
 
-    /** The name or address of this machine at which others reach the masternodes; without it nobody else does. */
+    /** Holds the host name or IP that the masternodes advertise; without it they are reachable only locally. */
     public Path advertised() {
         return path.resolve("advertised");
     }
@@ -160,12 +160,12 @@ public record NetworkFolder(Path path) {
         return new NodeFolder(nodesFolder().resolve(name));
     }
 
-    /** The masternodes that have a place in the network, by name; of others there is but the key. */
+    /** Returns the masternodes that have an assignment, sorted by name; the others have only a key. */
     public List<NodeFolder> nodes() {
         return allNodes().stream().filter(node -> node.assignment().isPresent()).toList();
     }
 
-    /** Every masternode that it has ever had, by name. */
+    /** Returns all current and former masternodes, sorted by name. */
     public List<NodeFolder> allNodes() {
         return StateFiles.names(nodesFolder()).stream().map(this::node).toList();
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The networks of this machine by name. */
+/** Looks up local networks by name. */
 public record Networks(Path root) {
-    /** As the name of a Kubernetes object, short enough for the names of its masternodes. */
+    /** A valid Kubernetes name, short enough to prefix the names of the masternodes. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?");
 
     public NetworkFolder network(String name) {
@@ -30,7 +30,7 @@ public record Networks(Path root) {
     }
 
     /**
-     * The network that a command means, see {@link NetworkChoice}.
+     * Returns the network that {@link NetworkChoice} selects.
      *
      * @throws CommandException if there is no such network
      */

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The folder of one masternode. */
+/** Gives access to a local masternode's directory. */
 public record NodeFolder(Path path) {
-    /** Names within {@link #identity()}. */
+    /** File names within {@link #identity()}. */
     public static final String KEY = "key.pem";
 
     public static final String PUBLIC_KEY = "public";
@@ -17,7 +17,7 @@ public record NodeFolder(Path path) {
         return path.getFileName().toString();
     }
 
-    /** Holds key and public key; made as a whole and once. */
+    /** Holds the private and public key; created once, atomically. */
     public Path identity() {
         return path.resolve("identity");
     }
@@ -40,17 +40,17 @@ public record NodeFolder(Path path) {
         return path.resolve("data");
     }
 
-    /** Locked by each process that works with the data, for as long as it lives. */
+    /** The file that a process locks for as long as it uses the data. */
     public Path dataLock() {
         return data().resolve("lock");
     }
 
-    /** What opens the node's RPC; it writes another one at each start. */
+    /** The RPC cookie, which the node regenerates at each start. */
     public Path cookie() {
         return data().resolve("rpc.cookie");
     }
 
-    /** While it is there, a node that was told to stop does not wait until the chain can spare it. */
+    /** While this file exists, a stopping node exits without waiting until the quorum can tolerate losing it. */
     public Path stopNow() {
         return data().resolve("stop.now");
     }
@@ -67,7 +67,7 @@ public record NodeFolder(Path path) {
         StateFiles.write(path.resolve("assignment.json"), assignment);
     }
 
-    /** Gives its place up: it is no masternode of the network any more. Its key stays. */
+    /** Removes the masternode's assignment and process record. Its key is kept. */
     public void retire() {
         StateFiles.delete(path.resolve("process.json"));
         StateFiles.delete(path.resolve("assignment.json"));
@@ -87,7 +87,7 @@ public record NodeFolder(Path path) {
         StateFiles.write(path.resolve("process.json"), process);
     }
 
-    /** True if a person wants it down. */
+    /** Whether the user has stopped the masternode. */
     public boolean stopped() {
         return isMarked("stopped");
     }
@@ -96,7 +96,7 @@ public record NodeFolder(Path path) {
         mark("stopped", stopped);
     }
 
-    /** True if the spec of the network has it sleep. */
+    /** Whether the spec hibernates the masternode. */
     public boolean asleep() {
         return isMarked("asleep");
     }

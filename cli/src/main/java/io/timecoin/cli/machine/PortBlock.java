@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The ports of one network on this machine: RPC of the masternode in slot i at {@code base + 1 + i}, its P2P at
- * {@code base + 51 + i}, the console of the network at {@code base}. Bases are 100 apart. A network with more
- * than {@link #SLOTS} masternodes continues in the same way in the next blocks.
+ * Assigns the ports of a local network: the masternode in slot i has RPC at {@code base + 1 + i} and P2P at {@code base
+ * + 51 + i}; the console is at {@code base}. Bases are 100 apart. A network with more than {@link #SLOTS} masternodes
+ * continues in the same way in the next blocks.
  */
 public record PortBlock(int base) {
     /** The first block: its first RPC port is 24101, the RPC port of Testnet. */
@@ -24,7 +24,7 @@ public record PortBlock(int base) {
     /** Ports from one block to the next. */
     public static final int SIZE = 100;
 
-    /** Masternodes that find room in one block. */
+    /** Masternodes per block. */
     public static final int SLOTS = 49;
 
     /** Masternodes of one network on one machine: the largest set of voters. */
@@ -49,9 +49,9 @@ public record PortBlock(int base) {
     }
 
     /**
-     * The blocks that a new network may take, in order.
+     * Returns the blocks that a new network may use, in order.
      *
-     * @param takenBases of all blocks of this user's other networks, which may be down
+     * @param takenBases the bases of all blocks of this user's other networks, running or not
      */
     public static Stream<PortBlock> candidates(SortedSet<Integer> takenBases, int masternodes) {
         return IntStream.iterate(FIRST_BASE, base -> base <= LAST_BASE, base -> base + SIZE)
@@ -61,7 +61,7 @@ public record PortBlock(int base) {
                         block.bases(masternodes).noneMatch(base -> overlapsAny(base, takenBases)));
     }
 
-    /** Ports for so many masternodes that nobody listens at now, for a benchmark that has the machine to itself. */
+    /** Returns currently unused ports without claiming them, for a benchmark that has the machine to itself. */
     public static PortBlock anyFree(int masternodes) {
         return IntStream.iterate(LAST_BASE, base -> base > FIRST_BASE, base -> base - SIZE)
                 .mapToObj(PortBlock::new)
@@ -74,7 +74,7 @@ public record PortBlock(int base) {
         return others.stream().anyMatch(other -> Math.abs(base - other) < SIZE);
     }
 
-    /** The bases of the blocks that so many slots take, this one first. */
+    /** Returns the bases of the blocks that this many slots occupy, this block first. */
     public IntStream bases(int slots) {
         return IntStream.rangeClosed(0, Math.max(0, slots - 1) / SLOTS).map(i -> base + i * SIZE);
     }
@@ -93,7 +93,7 @@ public record PortBlock(int base) {
         return base + slot / SLOTS * SIZE + slot % SLOTS;
     }
 
-    /** Where the network shows itself to a browser. */
+    /** The port of the web console. */
     public int console() {
         return base;
     }
@@ -107,7 +107,7 @@ public record PortBlock(int base) {
         return place(slot) + 1;
     }
 
-    /** Where that RPC port answers on this machine. */
+    /** The loopback URL of a slot's RPC port. */
     public URI rpcUri(int slot) {
         return URI.create("http://127.0.0.1:" + rpc(slot));
     }
@@ -116,12 +116,12 @@ public record PortBlock(int base) {
         return place(slot) + P2P_OFFSET;
     }
 
-    /** Whether nobody listens at the ports that so many masternodes use. */
+    /** Whether all ports for this many masternodes are free. */
     public boolean isUnused(int masternodes) {
         return firstUsed(used(masternodes)).isEmpty();
     }
 
-    /** The ports that so many masternodes use. */
+    /** The RPC and P2P ports of this many masternodes. */
     public List<Integer> used(int masternodes) {
         return IntStream.range(0, masternodes)
                 .boxed()
@@ -147,7 +147,7 @@ public record PortBlock(int base) {
                 });
     }
 
-    /** The first of these ports at which a program listens. */
+    /** The first of these ports that is in use. */
     static Optional<Integer> firstUsed(List<Integer> ports) {
         return ports.stream().filter(port -> !isFree(port)).findFirst();
     }

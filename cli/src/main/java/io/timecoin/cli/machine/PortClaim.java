@@ -11,13 +11,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A block of ports that no other timenet on this machine picks until the claim is closed or its process ends.
+ * Reserves a block of ports against other timenet processes until the claim is closed or its process exits.
  *
- * <p>The claim is a socket listening at a port of the block that no node uses. Unlike a lock file, it holds across
+ * <p>The claim is a socket listening on a port of the block that no node uses. Unlike a lock file, it holds across
  * users and state folders.
  */
 public final class PortClaim implements AutoCloseable {
-    /** Blocks for short runs lie below those of networks, and below the ports that outgoing connections get. */
+    /** Temporary blocks lie below those of networks, and below the ephemeral port range. */
     private static final int FIRST_TEMPORARY_BASE = 10_000;
 
     private static final int LAST_TEMPORARY_BASE = 19_900;
@@ -31,7 +31,7 @@ public final class PortClaim implements AutoCloseable {
     }
 
     /**
-     * Claims ports for a short run of so many masternodes.
+     * Claims a temporary block for this many masternodes.
      *
      * @throws CommandException if every block is in use
      */
@@ -46,7 +46,7 @@ public final class PortClaim implements AutoCloseable {
     }
 
     /**
-     * Claims the first of these blocks that is unclaimed, and free for a console and so many masternodes.
+     * Claims the first of these blocks that is unclaimed, and free for a console and this many masternodes.
      *
      * @throws CommandException if there is none
      */

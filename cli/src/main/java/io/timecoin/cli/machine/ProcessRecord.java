@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that was started, as needed to find it again and never to take another one for it.
+ * Records a started process, so that it can be found again even if PIDs are reused.
  *
- * @param startedAt by the clock of that time, which may have been set since
- * @param revision what it runs
- * @param crashes how often in a row it had ended by itself before this start
- * @param stopRequestedAt when it was asked to end, null if it was not
- * @param birth what the system tells its start by, whatever the clock says; null where it does not, and in records of
+ * @param startedAt the wall-clock start time; the clock may have been adjusted since
+ * @param revision the revision that it runs
+ * @param crashes the number of consecutive crashes before this start
+ * @param stopRequestedAt when it was asked to stop, or null
+ * @param birth the boot ID and start tick, which are independent of the clock; null without /proc, and in records of
  *     version 1.0.0
  */
 public record ProcessRecord(
@@ -25,12 +25,11 @@ public record ProcessRecord(
         return new ProcessRecord(pid, startedAt, revision, crashes, now, birth);
     }
 
-    /** When it was asked to end. */
     public Optional<Instant> stopRequested() {
         return Optional.ofNullable(stopRequestedAt);
     }
 
-    /** Names this start of the node: what a Pod's UID is on Kubernetes. */
+    /** Identifies this run of the node, like a Pod's UID on Kubernetes. */
     public String instance() {
         return pid + "@" + startedAt.toEpochMilli();
     }

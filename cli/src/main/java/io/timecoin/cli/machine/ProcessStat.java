@@ -1,9 +1,9 @@
 package io.timecoin.cli.machine;
 
 /**
- * Fields of Linux's {@code /proc/PID/stat}; see proc_pid_stat(5).
+ * Holds fields of Linux's {@code /proc/PID/stat}; see proc_pid_stat(5).
  *
- * @param state of the main thread
+ * @param state the state of the main thread
  * @param startTicks clock ticks between the boot and the start of the process
  */
 record ProcessStat(String state, int threads, long startTicks) {

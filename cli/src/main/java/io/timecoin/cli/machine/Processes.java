@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds processes again, and never another one that got the same pid. The clock may be set meanwhile. */
+/** Finds recorded processes again, guarding against PID reuse and clock adjustments. */
 public final class Processes {
     private static final Path PROC = Path.of("/proc");
     private static final Path BOOT_ID = PROC.resolve("sys/kernel/random/boot_id");
 
-    /** Times of a start that are told twice may differ by so much: they are computed from the time of the boot. */
+    /** Two readings of a start time can differ by this much, because they are computed from the boot time. */
     private static final Duration START_TOLERANCE = Duration.ofSeconds(2);
 
     private Processes() {}
 
-    /** What is written down of a process that was just started, or is taken up. */
+    /** Creates the record of a process that was just started or is being adopted. */
     public static ProcessRecord record(ProcessHandle handle, String revision, int crashes) {
         Instant now = Instant.now();
         Instant told = handle.info().startInstant().orElse(now);
@@ -33,9 +33,9 @@ public final class Processes {
     }
 
     /**
-     * The process of a record, if it still runs.
+     * Returns the recorded process, if it still runs.
      *
-     * @param folder in which it was started
+     * @param folder the working directory that it was started in
      */
     public static Optional<ProcessHandle> find(ProcessRecord record, Path folder) {
         return ProcessHandle.of(record.pid())
@@ -47,12 +47,12 @@ public final class Processes {
         return ProcessHandle.of(pid).filter(Processes::runs).isPresent();
     }
 
-    /** The process of this user that has these words in its command line. */
+    /** Finds a process of this user whose command line contains this text. */
     public static Optional<ProcessHandle> findByCommandLine(String words) {
         return havingInCommandLine(words + " ").findFirst();
     }
 
-    /** Processes of this user that were started with files of a folder. */
+    /** Finds this user's processes whose command line names a file in the folder. */
     public static List<ProcessHandle> runningFrom(Path folder) {
         return havingInCommandLine(folder + "/").toList();
     }
@@ -85,7 +85,7 @@ public final class Processes {
         }
     }
 
-    /** The boot and the tick after it in which a process started, where the system has a /proc. */
+    /** Returns the boot ID and the process's start tick, if the system has /proc. */
     private static Optional<String> birth(ProcessHandle handle) {
         return stat(handle)
                 .flatMap(stat ->
@@ -93,7 +93,7 @@ public final class Processes {
                                 .map(boot -> boot.strip() + " " + stat.startTicks()));
     }
 
-    /** A process that ended, but whose parent never asked for its result, still has a pid. */
+    /** Whether the process is alive and not a zombie. */
     private static boolean runs(ProcessHandle handle) {
         return handle.isAlive() && stat(handle).filter(ProcessStat::hasExited).isEmpty();
     }

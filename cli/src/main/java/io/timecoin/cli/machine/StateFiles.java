@@ -38,7 +38,7 @@ public final class StateFiles {
 
     private StateFiles() {}
 
-    /** The content of a file, nothing if there is no such file. */
+    /** Reads a file; empty if it does not exist. */
     public static Optional<String> readText(Path file) {
         try {
             return Optional.of(Files.readString(file));
@@ -49,7 +49,7 @@ public final class StateFiles {
         }
     }
 
-    /** Makes a file that only its owner can read; it is on disk when this returns. */
+    /** Creates a file that only its owner can read, and syncs it to disk. */
     public static void createSecret(Path file, String text) throws IOException {
         Files.createFile(
                 file,
@@ -70,7 +70,7 @@ public final class StateFiles {
         }
     }
 
-    /** The record in a JSON file, nothing if there is no such file. */
+    /** Parses a JSON file; empty if it does not exist. */
     public static <T> Optional<T> read(Path file, Class<T> type) {
         return readText(file).map(text -> parse(file, text, type));
     }
@@ -96,7 +96,7 @@ public final class StateFiles {
         }
     }
 
-    /** Names of the entries of a folder in order; none if there is no such folder. Hidden ones are left out. */
+    /** Lists the sorted names in a folder, except hidden ones; empty if the folder does not exist. */
     public static List<String> names(Path folder) {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -111,7 +111,7 @@ public final class StateFiles {
         }
     }
 
-    /** Removes a file; nothing happens if there is none. */
+    /** Deletes a file, if it exists. */
     public static void delete(Path file) {
         try {
             Files.deleteIfExists(file);
@@ -120,7 +120,7 @@ public final class StateFiles {
         }
     }
 
-    /** Moves a finished folder to its place. When two processes have made the same, either copy will do. */
+    /** Atomically moves a finished folder into place. If another process got there first, its copy is kept. */
     public static void moveOnce(Path made, Path place) throws IOException {
         try {
             Files.move(made, place, StandardCopyOption.ATOMIC_MOVE);
@@ -132,7 +132,7 @@ public final class StateFiles {
         }
     }
 
-    /** Removes a folder and all in it; nothing happens if there is none. */
+    /** Deletes a folder recursively, if it exists. */
     public static void deleteTree(Path folder) {
         if (!Files.exists(folder)) {
             return;

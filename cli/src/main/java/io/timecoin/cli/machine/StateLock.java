@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A lock between processes, held through a file. It goes with its owner, however that one ends. */
+/** Holds an inter-process file lock, which the OS releases however the owner exits. */
 public final class StateLock implements AutoCloseable {
     private final FileChannel channel;
     private final FileLock lock;
@@ -23,7 +23,7 @@ public final class StateLock implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Takes the lock as soon as nobody holds it; nothing if somebody holds it all the time. */
+    /** Acquires the lock, waiting for it if necessary; empty on timeout. */
     public static Optional<StateLock> take(Path file, Duration patience) {
         AtomicReference<Optional<StateLock>> taken = new AtomicReference<>(Optional.empty());
         Waiting.until(
@@ -35,7 +35,7 @@ public final class StateLock implements AutoCloseable {
         return taken.get();
     }
 
-    /** Takes the lock if nobody holds it, in this process or another. */
+    /** Acquires the lock; empty if this or another process holds it. */
     public static Optional<StateLock> tryTake(Path file) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());

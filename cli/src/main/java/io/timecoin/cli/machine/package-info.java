@@ -1,4 +1,4 @@
-/** This machine: its folders, the networks that are kept there, and their processes. */
+/** The local context of a command: directories, stored networks, ports and processes. */
 @NullMarked
 package io.timecoin.cli.machine;
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** Checks the certificate of a transaction against the masternodes that follow from the network's genesis. */
+/** Verifies a transaction's finality certificate against the masternode set derived from the genesis. */
 @Command(
         name = "finality",
         mixinStandardHelpOptions = true,
@@ -43,7 +43,7 @@ import picocli.CommandLine.TypeConversionException;
                         + "from the genesis and from verified blocks that changed it. With --genesis and "
                         + "--certificate, no node is needed unless the set has changed.")
 public final class FinalityCommand implements Callable<Integer> {
-    /** The set of masternodes that the genesis names; later ones follow from the chain. */
+    /** Number of the genesis masternode set; later sets are derived from the chain. */
     private static final long GENESIS_SET = 0;
 
     private final Machine machine;
@@ -124,7 +124,7 @@ public final class FinalityCommand implements Callable<Integer> {
         return (fault.isEmpty() ? ExitCode.OK : ExitCode.FAILED).number();
     }
 
-    /** What keeps a certificate from proving that a transaction is final, or nothing when it does. */
+    /** Returns why the certificate does not prove the transaction final; empty if it does. */
     private static Optional<String> fault(
             FinalityCertificate proof, Hash txid, Hash chainId, MemberSet masternodes) {
         return proof.txid().equals(txid)

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds out who was in a set of masternodes, from blocks that a node shows and that prove themselves. */
+/** Derives masternode sets from the genesis by verifying the certified blocks that a node serves. */
 public final class ProvenSets {
     private final RpcClient node;
     private final MembershipProof proof;
@@ -28,7 +28,7 @@ public final class ProvenSets {
     /** Whether the last block commits to the membership before it, which proves the one after it too. */
     private boolean isCommitted;
 
-    /** @param recoveries those whose blocks count although no quorum has signed them */
+    /** Blocks of the given {@code recoveries} are accepted although no quorum has signed them. */
     ProvenSets(Genesis genesis, RpcClient node, List<RecoveryId> recoveries) {
         this.node = node;
         this.proof = new MembershipProof(genesis, new Ed25519(), recoveries);
@@ -48,17 +48,17 @@ public final class ProvenSets {
     }
 
     /**
-     * The masternodes of a set.
+     * Returns the masternodes of a set.
      *
-     * @param number above 0, which is the set of the genesis
-     * @throws CommandException if what the node shows does not prove it
+     * @param number the set's number, above 0, which is the genesis set
+     * @throws CommandException if the node's blocks do not prove it
      */
     MemberSet of(long number) throws RpcException, InterruptedException {
         while (proof.members().number() < number) {
             takeChanges(number);
         }
         if (!isCommitted) {
-            // The first block that the set decided pays its masternodes: no change was left out.
+            // The set's first block pays its masternodes, proving that no change was omitted.
             take(last + 1);
         }
         return proof.members()
@@ -66,7 +66,7 @@ public final class ProvenSets {
                 .orElseThrow(() -> unproven("the blocks lead past the set " + number));
     }
 
-    /** What a key is registered with in the newest block, also while it waits to join. */
+    /** Returns a key's registration as of the newest block, even if it has not taken effect yet. */
     public Optional<Member> registered(PublicKey key) throws RpcException, InterruptedException {
         for (List<Long> heights = node.call(Calls.membershipChanges(last));
                 !heights.isEmpty();

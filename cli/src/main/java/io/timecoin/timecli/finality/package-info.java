@@ -1,4 +1,4 @@
-/** Checks the proof that a transaction is final, without trusting the node that shows it. */
+/** Verifies a transaction's finality without trusting the node that serves the proof. */
 @NullMarked
 package io.timecoin.timecli.finality;
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Makes JSON of what stands on the command line, as the schema of a parameter wants it. */
+/** Converts a command-line argument to JSON according to the parameter's schema. */
 final class ArgumentReader {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
@@ -26,7 +26,7 @@ final class ArgumentReader {
 
     private final JsonNode schemas;
 
-    /** @param schemas what schemas refer to, by name */
+    /** Resolves {@code $ref} in {@code schemas}, by name. */
     ArgumentReader(JsonNode schemas) {
         this.schemas = schemas;
     }
@@ -63,7 +63,7 @@ final class ArgumentReader {
         }
     }
 
-    /** Texts with blanks, line ends or commas between them, as other commands print them. */
+    /** Parses a list separated by white space or commas, as other commands print them. */
     private static JsonNode list(String text) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         SEPARATOR

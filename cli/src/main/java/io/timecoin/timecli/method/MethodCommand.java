@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Calls one method with what stands on the command line, and prints the result. */
+/** Calls one JSON-RPC method with the command-line arguments, and prints the result. */
 public final class MethodCommand implements Callable<Integer> {
     private final Machine machine;
     private final ApiMethod method;
@@ -32,9 +32,9 @@ public final class MethodCommand implements Callable<Integer> {
     }
 
     /**
-     * The command of a method.
+     * Builds the command for a method.
      *
-     * @param schemas what the method's schemas refer to
+     * @param schemas the schemas that the method's parameters refer to
      */
     public static CommandLine of(Machine machine, ApiMethod method, JsonNode schemas) {
         MethodCommand command = new MethodCommand(machine, method, new ArgumentReader(schemas));

@@ -1,4 +1,4 @@
-/** One command for each method of a node, made of the document that describes them. */
+/** Generates one command per JSON-RPC method from the OpenRPC document. */
 @NullMarked
 package io.timecoin.timecli.method;
 

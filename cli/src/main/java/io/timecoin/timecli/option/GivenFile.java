@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads the files that people hand to commands; pipes too, as shells make them of {@code <(…)}. */
+/** Reads files that users pass to commands, including pipes from process substitution, {@code <(…)}. */
 public final class GivenFile {
     /** Bytes; the certificate or the genesis of a thousand masternodes is smaller. */
     private static final int MAX_SIZE = 1 << 20;
@@ -15,9 +15,9 @@ public final class GivenFile {
     private GivenFile() {}
 
     /**
-     * All that a file holds.
+     * Reads a whole file.
      *
-     * @throws CommandException if it is not there, or too large for anything that a command takes
+     * @throws CommandException if it is unreadable or larger than 1 MiB
      */
     public static byte[] bytes(Path file) throws IOException {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
@@ -33,9 +33,9 @@ public final class GivenFile {
     }
 
     /**
-     * The text of a file in any encoding that {@link TextDecoder} knows.
+     * Reads a file as text in any encoding that {@link TextDecoder} detects.
      *
-     * @throws CommandException as {@link #bytes} does, or if it is no text
+     * @throws CommandException as {@link #bytes} does, or if it is not text
      */
     public static String text(Path file) throws IOException {
         try {

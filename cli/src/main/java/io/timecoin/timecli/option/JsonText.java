@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** JSON as people read it: an object as names and values, a list of objects as a table, one below the other. */
+/** Renders JSON as readable text: an object as name-value lines, a list of objects as a table. */
 final class JsonText {
     private JsonText() {}
 
@@ -61,7 +61,7 @@ final class JsonText {
                 .lines();
     }
 
-    /** What stands on the line of its name: single values, and short lists of them. */
+    /** Whether a value is printed on the same line as its name: scalars and empty containers are. */
     private static boolean isInline(JsonNode value) {
         return value.isValueNode() || value.isEmpty();
     }

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Chooses a node and what opens it. */
+/** Defines the options that select a node and its credentials. */
 public final class NodeOptions {
     private static final String URL_VARIABLE = "TIME_RPC_URL";
 
@@ -51,13 +51,13 @@ public final class NodeOptions {
                     "PEM certificates of the CAs to trust for an https URL. Default: those of the JDK; also TIME_RPC_CA.")
     private Optional<Path> ca = Optional.empty();
 
-    /** A client of the node that is meant. */
+    /** Creates a client for the selected node. */
     public RpcClient client(Machine machine) {
         LocalNodes nodes = new LocalNodes(machine);
         return client(nodes, named(nodes).orElseGet(nodes::only));
     }
 
-    /** A client of the node that is meant where a wallet is at hand: one of its network, if none is named. */
+    /** Creates a client for the selected node, which defaults to a local node of the wallet's chain. */
     public RpcClient client(Machine machine, Wallet wallet) {
         LocalNodes nodes = new LocalNodes(machine);
         return client(

@@ -6,7 +6,7 @@ import io.timecoin.cli.Terminal;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Chooses how a result is printed. */
+/** Defines the option that selects the output format. */
 public final class OutputOption {
     @Option(
             names = {"-o", "--output"},
@@ -14,7 +14,7 @@ public final class OutputOption {
             description = "text or json.")
     private Format format = Format.TEXT;
 
-    /** Prints a result in the form that was asked for. */
+    /** Prints a result in the selected format. */
     public void print(Terminal terminal, JsonNode result) {
         switch (format) {
             case TEXT -> JsonText.lines(result).forEach(terminal::print);
@@ -22,12 +22,11 @@ public final class OutputOption {
         }
     }
 
-    /** A result as people read it. */
+    /** Renders a result as text. */
     public static List<String> lines(JsonNode result) {
         return JsonText.lines(result);
     }
 
-    /** Whether people read it. */
     public boolean isText() {
         return format == Format.TEXT;
     }

@@ -10,13 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads files into which people save what a node has told: the part that is needed, or the whole result. */
+/** Reads saved command output, which may be the whole result or only the needed field. */
 public final class SavedResult {
     private static final JsonMapper JSON = new JsonMapper();
 
     private SavedResult() {}
 
-    /** A genesis: the file that nodes start with, or the result of {@code get-genesis -o json}. */
+    /** Reads a node's genesis file, or the result of {@code get-genesis -o json}. */
     public static Genesis genesis(Path file) throws IOException {
         String text = part(file, "settings");
         try {
@@ -30,7 +30,7 @@ public final class SavedResult {
         }
     }
 
-    /** A certificate in hex: alone, or within the result of {@code get-finality-proof}. */
+    /** Reads a certificate in hex: alone, or within the result of {@code get-finality-proof}. */
     public static String certificate(Path file) throws IOException {
         return Typed.token(part(file, "certificate"));
     }
@@ -50,7 +50,7 @@ public final class SavedResult {
         }
     }
 
-    /** As commands show a result without {@code -o json}. */
+    /** Extracts a field from text output, as printed without {@code -o json}. */
     private static Optional<String> line(String text, String name) {
         return text.lines()
                 .filter(line -> line.startsWith(name + " "))

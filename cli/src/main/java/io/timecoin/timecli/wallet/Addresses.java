@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Shows the addresses. */
+/** Lists the wallet's addresses. */
 @Command(
         name = "addresses",
         mixinStandardHelpOptions = true,
@@ -46,7 +46,7 @@ final class Addresses implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    /** Own addresses, then those that are watched, then others that have a label. */
+    /** Lists own addresses, then watch-only ones, then others that have a label. */
     private static ArrayNode table(Set<Address> own, AddressBook book) {
         Set<Address> all = new LinkedHashSet<>(own);
         all.addAll(book.watched());

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Shows what the wallet holds. */
+/** Shows the wallet's balance. */
 @Command(
         name = "balance",
         mixinStandardHelpOptions = true,
@@ -78,7 +78,7 @@ final class Balance implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    /** One row for each cause. */
+    /** Groups the unspendable coins by cause, one row each. */
     private static ArrayNode causes(Holdings holdings) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         holdings.entries().stream()

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Encrypts the wallet under another passphrase. */
+/** Re-encrypts the wallet with a new passphrase. */
 @Command(
         name = "change-passphrase",
         mixinStandardHelpOptions = true,

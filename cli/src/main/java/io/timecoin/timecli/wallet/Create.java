@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes a new wallet. */
+/** Creates a wallet and prints its recovery phrase. */
 @Command(
         name = "create",
         mixinStandardHelpOptions = true,

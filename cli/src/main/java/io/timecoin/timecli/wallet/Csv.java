@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Lines of comma-separated values (RFC 4180) that a spreadsheet takes as what they are. */
+/** Formats CSV lines (RFC 4180), with protection against spreadsheet formula injection. */
 final class Csv {
-    /** What a spreadsheet would calculate, also behind blanks and in the wide letters of East Asia. */
+    /** Matches the start of a formula, also after white space and in full-width characters. */
     private static final Pattern FORMULA = Pattern.compile("^[\\s\\p{Z}\\p{C}]*[=+\\-@＝＋－＠]");
 
     private static final Pattern SPECIAL = Pattern.compile("[\",\\r\\n]");
@@ -17,7 +17,7 @@ final class Csv {
         return cells.stream().map(Csv::cell).collect(Collectors.joining(","));
     }
 
-    /** An apostrophe before a text keeps it one. */
+    /** Quotes a cell; a leading apostrophe makes a spreadsheet treat a formula as text. */
     private static String cell(String text) {
         String safe = FORMULA.matcher(text).find() ? "'" + text : text;
         return SPECIAL.matcher(safe).find() ? '"' + safe.replace("\"", "\"\"") + '"' : safe;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Forgets a pending spend. */
+/** Abandons a pending transaction, which releases its coins. */
 @Command(
         name = "forget",
         mixinStandardHelpOptions = true,

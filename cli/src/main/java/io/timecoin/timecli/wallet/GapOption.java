@@ -4,7 +4,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.wallet.AddressScan;
 import picocli.CommandLine.Option;
 
-/** How far a scan for used addresses looks. */
+/** Defines the option for the gap limit of an address scan. */
 final class GapOption {
     @Option(
             names = "--gap",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows what came in and went out. */
+/** Lists the wallet's incoming and outgoing payments. */
 @Command(
         name = "history",
         mixinStandardHelpOptions = true,
@@ -98,7 +98,7 @@ final class History implements Callable<Integer> {
                             own,
                             Holdings.of(
                                     online.node().outputs(own), signed, machine.clock().instant()));
-            // One row more shows whether the limit has cut anything off.
+            // One extra row shows whether the limit has cut anything off.
             List<Movement> found =
                     movements.newest(signed, period, Math.clamp(rows + 1L, 1, Integer.MAX_VALUE));
             print(found.subList(0, Math.min(rows, found.size())), content.book());

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Takes a key from elsewhere into the wallet. */
+/** Imports a private key into the wallet. */
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
@@ -29,7 +29,7 @@ final class ImportKey implements Callable<Integer> {
     private final Machine machine;
     @Mixin private final WalletOptions wallet = new WalletOptions();
 
-    /** What a time-wallet.dat begins with, and no text. */
+    /** The version prefix of a time-wallet.dat, which no text file starts with. */
     private static final Bytes LEGACY_VERSION = Bytes.fromHex("01000000");
 
     @Parameters(paramLabel = "FILE", description = "The key file.")

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Gives an address a name. */
+/** Sets or removes the label of an address. */
 @Command(
         name = "label",
         mixinStandardHelpOptions = true,

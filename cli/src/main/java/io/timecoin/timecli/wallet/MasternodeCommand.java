@@ -4,7 +4,7 @@ import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.machine.Machine;
 import picocli.CommandLine.Command;
 
-/** Holds the commands by which masternodes join and leave. */
+/** Groups the commands that register and deregister masternodes. */
 @Command(
         name = "masternode",
         mixinStandardHelpOptions = true,
@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
 public final class MasternodeCommand {
     private MasternodeCommand() {}
 
-    /** The command with its subcommands. */
     public static CommandTree tree(Machine machine) {
         return CommandTree.of(
                 new MasternodeCommand(), CommandTree.leaves(new Join(machine), new Leave(machine)));

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What the masternode commands share: the wallet that pays, and how a record reaches the chain. */
+/** Holds the options and logic that the masternode commands share: funding and sending a membership record. */
 final class MembershipRequest {
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
@@ -56,9 +56,9 @@ final class MembershipRequest {
     private boolean force;
 
     /**
-     * What a command wants of the chain.
+     * Describes a registration or deregistration.
      *
-     * @param summary for people
+     * @param summary a human-readable description
      * @param deposit collateral to spend, which deregisters its masternode
      * @param locked new collateral, in units of 10^-8 TIME
      */
@@ -135,7 +135,7 @@ final class MembershipRequest {
                         MembershipRecord.parse(output.scriptPubkey(), wallet.network()).stream());
     }
 
-    /** The masternode's private key from a file. */
+    /** Reads the masternode's private key from a file. */
     static Signer key(Path file) throws IOException {
         String text = GivenFile.text(file);
         try {
@@ -145,7 +145,7 @@ final class MembershipRequest {
         }
     }
 
-    /** What a key is registered with. Refuses while this wallet has a record for it pending. */
+    /** Returns a key's registration. Fails while this wallet has a pending record for that key. */
     static Optional<Member> registered(OnlineWallet online, PublicKey key)
             throws RpcException, InterruptedException {
         for (PendingSpend spend : online.wallet().pending()) {
@@ -163,7 +163,7 @@ final class MembershipRequest {
             if (!WalletCalls.isUnsupported(e)) {
                 throw e;
             }
-            // A node of release 1.0.0 cannot say, but its blocks can.
+            // A node of release 1.0.0 lacks this method, so derive the result from its blocks.
             Genesis genesis = online.client().call(Calls.genesis());
             return ProvenSets.trusting(genesis, online.client()).registered(key);
         }

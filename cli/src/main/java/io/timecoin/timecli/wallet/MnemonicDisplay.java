@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Shows the words. */
+/** Prints the recovery phrase. */
 @Command(
         name = "words",
         mixinStandardHelpOptions = true,

@@ -14,13 +14,13 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * What a transaction did to the coins of a wallet.
+ * Describes a transaction's effect on the wallet, as one row of the history.
  *
- * @param time of the block, or of the signature before that; empty where the node has pruned the block
- * @param state as {@code gettransaction} tells it
- * @param change empty where the node has pruned what it follows from
- * @param counterparties who was paid, or who paid
- * @param note on coins that it has locked or frozen; else empty
+ * @param time the block's time, or the signing time until then; empty if the node has pruned the block
+ * @param state as {@code gettransaction} reports it
+ * @param change empty if the node has pruned the data needed to compute it
+ * @param counterparties the recipients or the senders
+ * @param note describes coins that the transaction has locked or frozen; otherwise empty
  */
 record Movement(
         Hash txid,
@@ -33,13 +33,13 @@ record Movement(
             List.of("time", "state", "received", "sent", "fee", "with", "label", "txid", "note");
 
     /**
-     * Units of 10^-8 TIME.
+     * Holds amounts in units of 10^-8 TIME.
      *
-     * @param sent to others, without the fee
-     * @param fee as far as the wallet paid it
+     * @param sent the amount paid to others, without the fee
+     * @param fee the fee, if the wallet paid it
      */
     record Change(long received, long sent, long fee) {
-        /** From the sums of the wallet's outputs and inputs. */
+        /** Computes the amounts from the sums of the wallet's outputs and inputs. */
         static Change of(long outputs, long inputs, long fee) {
             long gain = outputs - inputs + fee;
             return new Change(Math.max(0, gain), Math.max(0, -gain), fee);
@@ -64,7 +64,7 @@ record Movement(
         return json.put("label", label(book)).put("txid", txid.toHex()).put("note", note);
     }
 
-    /** One text for each of {@link #COLUMNS}, empty for what is not known. */
+    /** Returns one cell for each of {@link #COLUMNS}; unknown values are empty. */
     List<String> cells(AddressBook book) {
         return List.of(
                 time.map(Instant::toString).orElse(""),
@@ -78,7 +78,7 @@ record Movement(
                 note);
     }
 
-    /** What the owner calls those who were paid, or who paid. */
+    /** Returns the labels of the counterparties. */
     private String label(AddressBook book) {
         return counterparties.stream()
                 .flatMap(address -> book.label(address).stream())

@@ -32,9 +32,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Finds the transactions that moved the coins of some addresses, as one node knows them. */
+/** Reads the transaction history of a set of addresses from one node. */
 final class Movements {
-    /** As many as {@code getaddresshistory} answers with. */
+    /** The maximum page size of {@code getaddresshistory}. */
     private static final int HISTORY_PAGE = 1_000;
 
     private final RpcClient node;
@@ -46,7 +46,7 @@ final class Movements {
     private final Map<Hash, String> notes = new HashMap<>();
     private final Set<Hash> frozen = new LinkedHashSet<>();
 
-    /** For one question about the addresses that hold these coins. */
+    /** Creates a reader for one query; {@code holdings} are the coins of these addresses. */
     Movements(OnlineWallet online, Set<Address> own, Holdings holdings) {
         this.node = online.client();
         this.network = online.wallet().network();
@@ -71,9 +71,9 @@ final class Movements {
     }
 
     /**
-     * The newest ones of a period first: those in no block, then by height.
+     * Returns a period's transactions, newest first: unconfirmed ones, then by descending height.
      *
-     * @param signed by the wallet and not known to be final; the node may have none of them
+     * @param signed the wallet's pending transactions, which the node may not have
      */
     List<Movement> newest(List<PendingSpend> signed, TimeRange period, int limit)
             throws RpcException, InterruptedException {
@@ -125,7 +125,7 @@ final class Movements {
         }
     }
 
-    /** From a node of release 1.0.0, which takes a call for each address and each transaction. */
+    /** Fallback for a node of release 1.0.0, which needs one call per address and per transaction. */
     private List<Movement> oneByOne(TimeRange period, int limit)
             throws RpcException, InterruptedException {
         Map<Hash, Long> heights = new LinkedHashMap<>();
@@ -158,7 +158,7 @@ final class Movements {
         return movements;
     }
 
-    /** Empty if the node does not have it. */
+    /** Fetches and caches a transaction; empty if the node does not have it. */
     private Optional<KnownTransaction> ask(Hash txid) throws RpcException, InterruptedException {
         if (!asked.containsKey(txid)) {
             asked.put(txid, node.find(Calls.transaction(txid)));
@@ -225,7 +225,7 @@ final class Movements {
                 spent.add(output.get());
             }
         }
-        // Who pays only a part of the inputs cannot say which part of the fee is theirs.
+        // If the wallet owns only some of the inputs, its share of the fee is unknown.
         long fee =
                 !spent.isEmpty() && spent.size() == transaction.inputs().size()
                         ? sum(spent.stream()) - sum(transaction.outputs().stream())

@@ -9,12 +9,12 @@ import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.wallet.Wallet;
 
-/** Which network a node is in. */
+/** Identifies the network that a node belongs to. */
 record NetworkIdentity(NetworkType type, Hash chainId, String name) {
     /**
-     * Asks a node. Its answer is checked: the hash is computed from the settings that it tells.
+     * Queries a node. The chain ID is not trusted, but computed from the genesis settings that it returns.
      *
-     * @throws RpcException if the node does not answer
+     * @throws RpcException if the node does not respond
      */
     static NetworkIdentity of(RpcClient node) throws RpcException, InterruptedException {
         return of(node.call(Calls.genesis()));
@@ -24,7 +24,7 @@ record NetworkIdentity(NetworkType type, Hash chainId, String name) {
         return new NetworkIdentity(genesis.type(), genesis.hash(), genesis.network());
     }
 
-    /** Refuses a node of another network than the wallet's: what is signed for one is worth nothing on another. */
+    /** Rejects a node of a different chain than the wallet's, where the wallet's signatures are invalid. */
     void require(Wallet wallet) {
         if (!wallet.chainId().equals(chainId)) {
             throw CommandException.badInput(

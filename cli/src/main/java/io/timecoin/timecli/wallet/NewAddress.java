@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Hands out more addresses. */
+/** Derives new receiving addresses. */
 @Command(
         name = "new-address",
         mixinStandardHelpOptions = true,

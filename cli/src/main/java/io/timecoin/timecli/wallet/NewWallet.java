@@ -7,7 +7,7 @@ import io.timecoin.wallet.WalletFile;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Stores a wallet that was not there before, and tells its first address. */
+/** Writes a new wallet file and prints its first address. */
 final class NewWallet {
     private NewWallet() {}
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Checks that a node has caught up with its network, because one that has not shows an old balance and misses payments. */
+/** Checks that a node is synced, because one that is behind shows a stale balance and misses payments. */
 record NodeSync(Machine machine, RpcClient client) {
     /** Enough for a node that has just restarted. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
@@ -19,7 +19,7 @@ record NodeSync(Machine machine, RpcClient client) {
     /**
      * Waits for a node that is syncing. Warns of one without peers, which cannot know whether it is behind.
      *
-     * @throws CommandException if it has not caught up in time, or never will by itself
+     * @throws CommandException if it has not caught up in time, or cannot without manual action
      */
     void await(Duration timeout) throws RpcException, InterruptedException {
         synced(timeout).flatMap(NodeSync::problem).ifPresent(this::warn);
@@ -69,7 +69,7 @@ record NodeSync(Machine machine, RpcClient client) {
                 : Optional.empty();
     }
 
-    /** Empty behind a proxy that passes only JSON-RPC. */
+    /** Returns the node's status; empty behind a proxy that forwards only JSON-RPC. */
     private Optional<NodeStatus> status() throws RpcException, InterruptedException {
         try {
             return Optional.of(client.status());

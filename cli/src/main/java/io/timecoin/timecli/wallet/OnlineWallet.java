@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** An open wallet and a node of its network, for the length of one command. */
+/** Pairs an open wallet with a node of its network for the duration of one command. */
 record OnlineWallet(
         Machine machine,
         WalletFile file,
@@ -27,7 +27,7 @@ record OnlineWallet(
         Consumer<String> progress,
         boolean ownsFile)
         implements AutoCloseable {
-    /** Refuses a node of another network. */
+    /** Opens the wallet and connects; rejects a node of another network. */
     static OnlineWallet open(Machine machine, WalletOptions wallet, NodeOptions options)
             throws WalletException, IOException, RpcException, InterruptedException {
         WalletFile file = wallet.open(machine);
@@ -39,7 +39,7 @@ record OnlineWallet(
         }
     }
 
-    /** For a wallet that is open already, and stays open. */
+    /** Connects an already open wallet, which {@link #close} leaves open. */
     static OnlineWallet connect(Machine machine, WalletFile file, NodeOptions options)
             throws RpcException, InterruptedException {
         return connect(machine, file, options, false);
@@ -73,9 +73,9 @@ record OnlineWallet(
     }
 
     /**
-     * Adds the paid addresses that a wallet lacks after it was put back from a copy.
+     * Adds used addresses that the wallet lacks because it was restored from an older copy.
      *
-     * @param wanted addresses that are about to be handed out
+     * @param wanted the number of addresses that are about to be issued
      */
     void lookAhead(int wanted) throws NodeException, InterruptedException, IOException {
         int before = wallet().derived();

@@ -9,13 +9,13 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The variable that holds the passphrase, as it was given to this process: what {@link System#getenv} returns has been read
- * in the encoding of the locale, which in the locale C has no letters beyond ASCII.
+ * Reads the passphrase variable from the raw environment. {@link System#getenv} decodes with the locale's charset,
+ * which loses non-ASCII characters in the C locale.
  */
 final class PassphraseVariable {
     static final String NAME = "TIME_WALLET_PASSPHRASE";
 
-    /** Name and value of each variable, as bytes with a zero after them; on Linux only. */
+    /** The environment as NUL-terminated bytes; on Linux only. */
     private static final Path ENVIRONMENT = Path.of("/proc/self/environ");
 
     private PassphraseVariable() {}
@@ -37,7 +37,7 @@ final class PassphraseVariable {
                 .findFirst();
     }
 
-    /** Whether the bytes were UTF-8; if not, the locale tells what they are. */
+    /** Whether the bytes were valid UTF-8; if not, the locale's decoding is used. */
     private static boolean isWhole(String text) {
         return text.indexOf('\uFFFD') < 0;
     }

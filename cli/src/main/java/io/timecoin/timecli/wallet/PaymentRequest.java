@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who is to be paid, and how much if that is said. As a link it is {@code time:ADDRESS?amount=12.5}, with the parameters that
- * BIP 21 gave such links of Bitcoin.
+ * Holds a recipient and an optional amount. Its URI form is {@code time:ADDRESS?amount=12.5}, with parameters as in BIP
+ * 21.
  *
  * @param amount units of 10^-8 TIME
  */
 record PaymentRequest(Address to, Optional<Long> amount) {
     private static final String AMOUNT = "amount=";
 
-    /** How the parameters begin without which a payment would not be what was asked for. */
+    /** Prefix of parameters that a wallet must understand in order to pay (BIP 21). */
     private static final String REQUIRED = "req-";
 
     /**
-     * Reads an address or a link.
+     * Parses an address or a link.
      *
-     * @throws CommandException if it is neither, or the link asks for more than this version knows
+     * @throws CommandException if it is neither, or the link has an unsupported required parameter
      */
     static PaymentRequest parse(String text) {
         String[] parts = Typed.token(text).split("\\?", 2);

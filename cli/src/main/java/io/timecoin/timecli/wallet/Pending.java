@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Shows what was signed and is not known to be final. */
+/** Lists the signed transactions that are not known to be final. */
 @Command(
         name = "pending",
         mixinStandardHelpOptions = true,
@@ -65,7 +65,7 @@ final class Pending implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    /** Drops what is decided, if a node answers. */
+    /** Drops transactions that are final or have failed, if a node is reachable. */
     private void settle(WalletFile file) throws Exception {
         if (file.wallet().pending().isEmpty()) {
             return;

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A text as a QR code that a camera reads from a terminal, whatever the colours of that are. */
+/** Renders text as a QR code that can be scanned from a terminal with any colour scheme. */
 final class QrCode {
-    /** Letters that show an upper and a lower half, by which of them are dark: none, upper, lower, both. */
+    /** Block characters for two stacked modules, indexed by which are dark: none, upper, lower, both. */
     static final String HALVES = " ▀▄█";
 
-    /** Light modules around the code, without which cameras do not find it. */
+    /** Width of the quiet zone in modules, which scanners need to locate the code. */
     static final int MARGIN = 4;
 
     static final String BLACK_ON_WHITE = "\u001b[38;5;16;48;5;231m";
@@ -21,7 +21,7 @@ final class QrCode {
 
     private QrCode() {}
 
-    /** @param text of at most some hundred characters */
+    /** Renders a text of at most a few hundred characters. */
     static List<String> lines(String text) {
         ByteMatrix modules;
         try {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Asks somebody for a payment. */
+/** Creates a payment link and its QR code. */
 @Command(
         name = "request",
         mixinStandardHelpOptions = true,
@@ -70,7 +70,7 @@ public final class RequestPayment implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    /** Only to people, and where the terminal has the letters for it. */
+    /** Prints the QR code, if the terminal is interactive and its charset has the block characters. */
     private void showCode(String link) {
         Terminal terminal = machine.terminal();
         if (terminal.interactive()

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Looks for paid addresses beyond those that the wallet knows. */
+/** Scans for used addresses beyond those that the wallet has derived. */
 @Command(
         name = "rescan",
         mixinStandardHelpOptions = true,

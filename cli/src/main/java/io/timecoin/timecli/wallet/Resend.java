@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Sends again what is not known to be final. */
+/** Rebroadcasts the pending transactions. */
 @Command(
         name = "resend",
         mixinStandardHelpOptions = true,

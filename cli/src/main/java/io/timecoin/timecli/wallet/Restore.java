@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Makes a wallet of its words. */
+/** Restores a wallet from its recovery phrase. */
 @Command(
         name = "restore",
         mixinStandardHelpOptions = true,
@@ -66,9 +66,9 @@ final class Restore implements Callable<Integer> {
     }
 
     /**
-     * All lines up to the last word that there can be.
+     * Reads lines until the input ends or the maximum number of words is reached.
      *
-     * @param typed whether an empty line after the words ends them, too; in files it stands between words
+     * @param typed whether an empty line also ends the phrase; in files it may separate words
      */
     static String words(BufferedReader in, boolean typed) throws IOException {
         StringBuilder text = new StringBuilder();

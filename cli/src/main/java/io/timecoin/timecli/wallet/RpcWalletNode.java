@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** A node's JSON-RPC as a wallet needs it. With a node of release 1.0.0 it falls back on the methods of that release. */
+/** Adapts a node's JSON-RPC API to the wallet, falling back to the older methods for a node of release 1.0.0. */
 final class RpcWalletNode implements WalletNode, ChainHistory {
     private final RpcClient client;
     private final Consumer<String> progress;
@@ -40,7 +40,7 @@ final class RpcWalletNode implements WalletNode, ChainHistory {
         this.progress = progress;
     }
 
-    /** As many addresses each as one call takes. */
+    /** Splits addresses into batches of the maximum size for one call. */
     static List<List<Address>> batches(Collection<Address> addresses) {
         return addresses.stream().gather(Gatherers.windowFixed(WalletCalls.MAX_ADDRESSES)).toList();
     }
@@ -104,8 +104,7 @@ final class RpcWalletNode implements WalletNode, ChainHistory {
 
     @Override
     public boolean anyUsed(List<Address> addresses) throws NodeException, InterruptedException {
-        // Coins show what history does not: payments that are in no block yet, or older than a
-        // snapshot.
+        // UTXOs reveal what history does not: payments in no block yet, or older than a snapshot.
         return ask(() -> hasHistory(addresses) || !page(addresses, Optional.empty()).isEmpty());
     }
 
@@ -127,7 +126,7 @@ final class RpcWalletNode implements WalletNode, ChainHistory {
         return false;
     }
 
-    /** The fee of the first rule set is enough on any chain, so it stands in where a node does not say. */
+    /** Falls back to the first rule set if the node does not report one: its fee suffices on any chain. */
     @Override
     public RuleSet rules() throws NodeException, InterruptedException {
         try {
@@ -226,7 +225,7 @@ final class RpcWalletNode implements WalletNode, ChainHistory {
         return new DepositCursor(place.height(), place.position(), Optional.empty());
     }
 
-    /** Also empty where {@code rpc.methods} leaves the method out. */
+    /** Like {@code find}, but also empty if {@code rpc.methods} disables the method. */
     private <T> Optional<T> findIfServed(Call<T> call) throws NodeException, InterruptedException {
         try {
             return client.find(call);

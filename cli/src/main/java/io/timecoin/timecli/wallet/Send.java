@@ -90,7 +90,7 @@ public final class Send implements Callable<Integer> {
             Map<Hash, SpendOutcome> decided = spending.isDryRun() ? Map.of() : online.settle();
             pointOut(equal, decided);
             Account.Quote quote = account.quote(request);
-            // A repeated request that leaves nothing to sign costs nothing, so nobody is asked.
+            // A repeated request that leaves nothing to sign costs nothing, so skip the prompt.
             boolean signs = !quote.plan().drafts().isEmpty();
             if ((signs || spending.isDryRun())
                     && !spending.approve(
@@ -170,7 +170,7 @@ public final class Send implements Callable<Integer> {
                         () -> CommandException.badInput("all can be sent to one recipient only")));
     }
 
-    /** Somebody who was told "pending" and tries again must not pay twice. A new id says that a second payment is meant. */
+    /** Stops a user who retries a pending payment from paying twice. A new ID signals an intended second payment. */
     private void pointOut(List<Hash> equal, Map<Hash, SpendOutcome> decided) {
         List<Hash> alive =
                 equal.stream()

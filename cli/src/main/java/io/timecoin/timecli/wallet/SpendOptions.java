@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** What every command that spends coins has in common: the cost is shown first, and the wait has a limit. */
+/** Defines the options that all spending commands share: timeout, fee limit, dry run and confirmation. */
 final class SpendOptions {
     @Option(
             names = "--timeout",

@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reports what became of the transactions of one command. It never fails: by now money may have moved.
+ * Reports the outcome of a command's transactions. It never fails, because coins may already have moved.
  *
  * @param fee units of 10^-8 TIME
- * @param took from before signing to the last outcome
+ * @param took the time from before signing to the last outcome
  */
 record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration took) {
     private record Quorum(int approvals, int masternodes) {}
@@ -134,7 +134,7 @@ record SpendReport(Map<Hash, SpendOutcome> outcomes, long fee, Duration took) {
         };
     }
 
-    /** Empty if the node does not answer, which does not make the payment less final. */
+    /** Empty if the node does not respond; the payment is final regardless. */
     private static Optional<Quorum> quorum(RpcClient node, Hash txid) throws InterruptedException {
         try {
             int masternodes =

@@ -10,13 +10,13 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * The period of a history.
+ * Holds the inclusive time range of a history query.
  *
  * @param from the first instant in it
  * @param to the last instant in it
  */
 record TimeRange(Optional<Instant> from, Optional<Instant> to) {
-    /** Reads dates, which stand for whole days in UTC, or timestamps with an offset. */
+    /** Parses dates, which mean whole days in UTC, or timestamps with an offset. */
     static TimeRange parse(Optional<String> from, Optional<String> to) {
         TimeRange range =
                 new TimeRange(

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Reads the transfers of any number of addresses: in pages, and joined where a transaction concerns several batches. */
+/** Reads the transfers of any number of addresses in pages, merging a transaction that spans several batches. */
 final class Transfers {
     private final RpcClient node;
     private final Collection<Address> addresses;
@@ -24,7 +24,7 @@ final class Transfers {
     private final NavigableMap<WalletCalls.Cursor, WalletCalls.Transfer> found = new TreeMap<>();
     private long completeFrom;
 
-    /** For one question. */
+    /** Creates a reader for one query. */
     Transfers(RpcClient node, Collection<Address> addresses, Consumer<String> progress) {
         this.node = node;
         this.addresses = addresses;
@@ -75,7 +75,7 @@ final class Transfers {
             } while (page.more());
             ends.add(cursor.orElse(new WalletCalls.Cursor(0, 0)));
         }
-        // Later batches may have seen a newer block, which is left for the next question.
+        // Later batches may have seen a newer block, which is left for the next query.
         WalletCalls.Cursor end = Collections.min(ends);
         return new WalletCalls.TransferPage(
                 List.copyOf(found.headMap(end, true).values()),

@@ -4,7 +4,7 @@ import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.machine.Machine;
 import picocli.CommandLine.Command;
 
-/** Holds the commands about the wallet itself. */
+/** Groups the commands that manage the wallet. */
 @Command(
         name = "wallet",
         mixinStandardHelpOptions = true,
@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
 public final class WalletCommand {
     private WalletCommand() {}
 
-    /** The command with its subcommands. */
     public static CommandTree tree(Machine machine) {
         return CommandTree.of(
                 new WalletCommand(),

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Option;
 
-/** Chooses a wallet and how its passphrase comes in. */
+/** Defines the options that select a wallet file and the source of its passphrase. */
 public final class WalletOptions {
-    /** Where the letters of the passphrase cannot be checked, see {@link WalletFile#open(Path, char[], BooleanSupplier)}. */
+    /** Prompt for a possibly garbled passphrase; see {@link WalletFile#open(Path, char[], BooleanSupplier)}. */
     private static final String AGAIN = "Repeat the passphrase to re-encrypt the wallet: ";
 
     private static final Duration RETRY_EVERY = Duration.ofMillis(50);
@@ -36,7 +36,7 @@ public final class WalletOptions {
                     "A file whose first line is the passphrase. Default: TIME_WALLET_PASSPHRASE, or a prompt.")
     private Optional<Path> passphraseFile = Optional.empty();
 
-    /** Where the wallet is. */
+    /** Returns the path of the wallet file. */
     Path file(Machine machine) {
         return file.orElseGet(
                 () -> machine.directories().dataHome().resolve("time-cli").resolve("wallet"));
@@ -84,7 +84,7 @@ public final class WalletOptions {
         }
     }
 
-    /** The passphrase of a new wallet: typed twice, if it is typed. */
+    /** Returns a new wallet's passphrase; a prompt asks for it twice. */
     char[] newPassphrase() throws IOException {
         Optional<char[]> given = given();
         return given.isPresent() ? given.get() : askTwice();

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Looks at an address without its key. */
+/** Adds or removes a watch-only address. */
 @Command(
         name = "watch",
         mixinStandardHelpOptions = true,

@@ -1,4 +1,4 @@
-/** Commands that use a wallet: they make, show and restore it, and send what it holds. */
+/** The {@code wallet} commands, which create, inspect and restore a wallet. */
 @NullMarked
 package io.timecoin.timecli.wallet;
 

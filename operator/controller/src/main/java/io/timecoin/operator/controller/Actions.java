@@ -13,7 +13,7 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.pass.Action;
 import java.util.Optional;
 
-/** Carries out what the rollout core decided. */
+/** Executes the actions that the rollout core decided on. */
 record Actions(
         TimeNetwork network,
         ClusterView cluster,
@@ -38,7 +38,7 @@ record Actions(
         }
     }
 
-    /** Whether an action changes what runs; informers may not have seen it yet. */
+    /** Whether an action changes a StatefulSet or Pod, which leaves the informer caches briefly stale. */
     static boolean isAboutSets(Action action) {
         return switch (action) {
             case Action.Assign _, Action.DeleteStuck _, Action.Remove _ -> true;

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The parts of a network that no rollout is about: volumes, backups, placement, the console and the funding key. */
+/** Reconciles the resources outside of rollouts: volumes, backups, placement, the console and the funding key. */
 record AuxiliaryResources(
         TimeNetwork network,
         ClusterView cluster,
@@ -34,7 +34,7 @@ record AuxiliaryResources(
         OperatorContext operator,
         TimeNetworkStatus stored,
         Optional<Finding> reclaimRefusal) {
-    /** Reasons of conditions that come with a warning event. */
+    /** Condition reasons that also emit a Warning event. */
     private static final Set<String> NEEDS_A_PERSON =
             Set.of(
                     VolumeGrowth.REFUSED,
@@ -45,7 +45,7 @@ record AuxiliaryResources(
                     BackupHealth.OVERDUE,
                     FundingKey.LOST);
 
-    /** Brings them to what the spec asks for, and reports on them. */
+    /** Reconciles these resources with the spec and returns their conditions. */
     List<Finding> tend(NetworkMembers identity, Revisions revisions, StorageClasses classes) {
         List<Finding> findings = new ArrayList<>();
         VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
@@ -66,7 +66,7 @@ record AuxiliaryResources(
         return findings;
     }
 
-    /** Reports what can be known without writing anything. */
+    /** Returns the conditions that can be evaluated without writing anything. */
     List<Finding> observe(NetworkMembers identity) {
         return Stream.of(
                         new VolumeLoss(network, cluster, applier).find().or(this::reclaimRefusal),
@@ -77,7 +77,7 @@ record AuxiliaryResources(
                 .toList();
     }
 
-    /** Whether a finding is worth a warning event. */
+    /** Whether a condition needs manual action, and therefore a Warning event. */
     static boolean needsAPerson(Finding finding) {
         return NEEDS_A_PERSON.contains(finding.reason());
     }

@@ -9,16 +9,16 @@ import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.platform.kubernetes.FundingLeases;
 
 /**
- * What passes need not work out again while live objects stay as they are.
+ * Holds results that later reconciles can reuse while the live objects are unchanged.
  *
- * @param settled of an object that held all that was wanted of it: what that was made from
- * @param geneses of a ConfigMap with a genesis: what it says
- * @param keys of a key Secret: the public key of the private key in it
- * @param revisions of a ControllerRevision: what it keeps
- * @param lastRevisions of a revision in use, by network and id: its content, to repair it once it is deleted
- * @param lastSettings of a settings ConfigMap in use, by network and name: its text, likewise
- * @param attempts of a masternode's key Secret: how it went when joining or leaving was tried last
- * @param leases since when others hold the Leases of networks' coins
+ * @param settled per object found up to date: the inputs that its desired state was built from
+ * @param geneses per genesis ConfigMap: the parsed genesis
+ * @param keys per key Secret: the public key derived from its private key
+ * @param revisions per ControllerRevision: the parsed content
+ * @param lastRevisions per revision in use, by network and ID: its content, to recreate it if it is deleted
+ * @param lastSettings per settings ConfigMap in use, by network and name: its text, for the same purpose
+ * @param attempts per key Secret: the masternode's last attempt to register or deregister
+ * @param leases since when other holders have had the networks' funding Leases
  */
 record Caches(
         VersionCache<Object> settled,

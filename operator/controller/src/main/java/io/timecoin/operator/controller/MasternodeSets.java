@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The StatefulSets of a network's masternodes. */
+/** Manages the StatefulSets of a network's masternodes. */
 final class MasternodeSets {
     private final TimeNetwork network;
     private final NetworkMembers identity;
@@ -41,7 +41,7 @@ final class MasternodeSets {
     private final VolumeClaims claims;
     private final Names names;
 
-    /** All that a StatefulSet depends on. */
+    /** The inputs that fully determine a StatefulSet. */
     private record Recipe(
             String network,
             MasternodeIdentity masternode,
@@ -66,10 +66,7 @@ final class MasternodeSets {
         this.names = new Names(network.getMetadata().getName());
     }
 
-    /**
-     * Keeps the revision that the spec asks for. What the API server would refuse to run is not kept, and so never
-     * tried.
-     */
+    /** Stores the desired revision, unless a dry run shows that the API server would reject its StatefulSets. */
     void keepDesired() throws IncidentException {
         Optional<RevisionContent> desired = revisions.findNew(identity.masternodes());
         if (desired.isPresent()) {
@@ -81,7 +78,7 @@ final class MasternodeSets {
         }
     }
 
-    /** The StatefulSets that the spec asks for, without making any. */
+    /** Builds the desired StatefulSets without creating them. */
     List<StatefulSet> planned() throws IncidentException {
         RevisionContent desired = revisions.require(Revision.of(network.getSpec()).id());
         List<StatefulSet> sets = new ArrayList<>();
@@ -99,10 +96,10 @@ final class MasternodeSets {
     }
 
     /**
-     * Stamps a masternode with a revision, and lets it restart as that.
+     * Assigns a revision to a masternode's StatefulSet, and deletes its Pod if that has to restart.
      *
-     * @param atOnce whether its Pod ends within seconds, unless it is on its way already
-     * @throws IncidentException also for one of a new pool where the rollout that brought the pool failed
+     * @param atOnce whether the Pod gets a short grace period; has no effect on a Pod that is already terminating
+     * @throws IncidentException also if the masternode is in a new pool and the rollout that added the pool failed
      */
     void assign(String masternode, String revision, boolean atOnce, Instant now)
             throws IncidentException {
@@ -129,23 +126,23 @@ final class MasternodeSets {
     }
 
     /**
-     * Has a masternode that is to sleep end within seconds. The time that a Pod has is that of the first request to end it:
-     * this comes before {@link #repair}, by which its StatefulSet asks.
+     * Deletes a hibernating masternode's Pod with a short grace period. The first deletion fixes the grace period, so
+     * this must run before {@link #repair} scales the StatefulSet down.
      */
     void end(String masternode) {
         cluster.find(Pod.class, names.pod(masternode)).ifPresent(this::end);
     }
 
-    /** Deletes what runs of a masternode; its volume goes or stays as its pool says, its key stays. */
+    /** Deletes a masternode's StatefulSet. Its volume follows the pool's reclaim policy; its key is kept. */
     void remove(String masternode) {
         cluster.find(StatefulSet.class, names.statefulSet(masternode)).ifPresent(applier::delete);
     }
 
     /**
-     * Undoes what others changed, at the revision that each masternode is stamped with, and replaces Pods of another: the
-     * stamp was decided, and whoever set it may have been killed before the Pod was gone.
+     * Reverts drift at each masternode's assigned revision, and replaces Pods of another revision: the operator may
+     * have been killed between assigning the revision and deleting the Pod.
      *
-     * @param decided says who sleeps
+     * @param decided the status that says which masternodes are hibernated
      */
     void repair(TimeNetworkStatus decided) throws IncidentException {
         for (MasternodeIdentity masternode : identity.masternodes()) {
@@ -169,7 +166,7 @@ final class MasternodeSets {
                 || Repair.isAtWork(Optional.ofNullable(decided.repair()), masternode);
     }
 
-    /** By the names of masternodes, the revisions that run there as the one does that it is stamped with. */
+    /** Returns, by masternode name, the revisions whose Pods are equivalent to those of its assigned revision. */
     Map<String, Set<String>> alike() {
         Map<List<String>, Set<String>> known = new HashMap<>();
         Map<String, Set<String>> alike = new HashMap<>();
@@ -201,7 +198,7 @@ final class MasternodeSets {
                 now);
     }
 
-    /** Asked of the API server itself: the Pod may be newer than what the informer knows of its StatefulSet. */
+    /** Reads from the API server, because the Pod may be newer than the cached StatefulSet. */
     private boolean isStampedStill(StatefulSet seen, RevisionContent revision) {
         return applier.read(seen)
                 .flatMap(set -> Labels.find(set, Labels.REVISION))
@@ -209,7 +206,7 @@ final class MasternodeSets {
                 .isPresent();
     }
 
-    /** The StatefulSet makes the next Pod once this one has ended. */
+    /** Deletes the Pod; the StatefulSet recreates it once it has terminated. */
     private void replace(Pod pod) {
         if (pod.getMetadata().getDeletionTimestamp() == null) {
             applier.deletePod(pod.getMetadata().getName(), pod.getMetadata().getUid());

@@ -35,31 +35,31 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** What the application is put together from. */
+/** Produces the operator's CDI beans. */
 @Dependent
 final class OperatorBeans {
     /** The setting by which the chart and {@code manifests/operator-one-namespace} limit the operator to namespaces. */
     private static final String NAMESPACES =
             "quarkus.operator-sdk.controllers.timenetwork.namespaces";
 
-    /** Name of the Lease by which replicas agree on one that acts. */
+    /** Name of the leader election Lease. */
     private static final String LEASE = "time-operator";
 
     /**
-     * When another replica may follow a leader that is gone. Masternodes need no operator to run, and with the usual 15 seconds
-     * the Lease was most of what an operator at rest asks of the API server.
+     * How long a standby replica waits for a lost leader. Masternodes run without the operator, and with the usual 15
+     * seconds, Lease traffic dominated an idle operator's API requests.
      */
     private static final Duration LEASE_DURATION = Duration.ofSeconds(24);
 
-    /** A leader that could not renew the Lease for so long ends. */
+    /** A leader exits if it cannot renew the Lease within this time. */
     private static final Duration RENEW_DEADLINE = Duration.ofSeconds(18);
 
-    /** How often the leader renews the Lease, twice before it must have, and how often the other looks for it. */
+    /** How often the leader renews the Lease (twice within the deadline) and a standby replica polls it. */
     private static final Duration RENEWAL = Duration.ofSeconds(8);
 
     /**
-     * In place of the extension's own, so that what is asked of the API server is counted. Native code does the TLS:
-     * each watch has a connection, and Java's own cryptography is slow before it is compiled.
+     * Replaces the extension's client, in order to count API requests. TLS uses a native provider, because each watch
+     * has a connection and the JDK's cryptography is slow until it is JIT-compiled.
      */
     @Produces
     @Singleton
@@ -124,7 +124,7 @@ final class OperatorBeans {
         return operator;
     }
 
-    /** Ready while every informer works. A replica that waits for the Lease is ready too. */
+    /** Reports ready while all informers are healthy. A standby replica is ready too. */
     @Produces
     @Singleton
     @Readiness

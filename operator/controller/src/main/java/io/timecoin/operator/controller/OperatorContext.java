@@ -7,7 +7,7 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What every pass works with. */
+/** Holds the long-lived dependencies that all reconciles share. */
 record OperatorContext(
         Observer observer,
         NodeClient nodes,

@@ -12,7 +12,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Starts what this process is: the operator, or in a Pod that the operator made for it, the console of one network. */
+/** Starts the process in its role: as the operator or, in a console Pod, as the console of one network. */
 @Singleton
 final class ProcessRole {
     private final Provider<Operator> operator;

@@ -46,38 +46,36 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One look at one network, and what follows from it:
- *
- * <ol>
- *   <li>What is kept when the network is deleted. A spec with an unreadable field gets no further.
- *   <li>Keys and genesis: made for a new network, guarded for any other.
- *   <li>The objects around the masternodes, and the stored revision. A new network may begin with a backup.
- *   <li>Look at the masternodes; the rollout core decides.
- *   <li>Store the status with what is intended. Only if nobody else stored one: tell, and act.
- *   <li>Undo drift.
+ * Runs one reconcile of one network. <ol>
+ * <li>Apply the reclaim policy. A spec with an unreadable field stops here.
+ * <li>Create the keys and genesis of a new network, or verify those of an existing one.
+ * <li>Apply the supporting objects, store the desired revision, and restore a new network's backup, if any.
+ * <li>Observe the masternodes, and let the rollout core decide.
+ * <li>Store the status with the decision. Only if that write does not conflict, emit events and act.
+ * <li>Revert drift.
  * </ol>
  *
- * <p>If a step fails, the masternodes are still observed: status and metrics never show remembered health.
+ * <p>If a step fails, the masternodes are still observed, so status and metrics never show stale health.
  *
- * <p>Nothing that counts is remembered between passes, and nothing waits: killed anywhere, the next one goes on.
+ * <p>No essential state is held in memory and no step waits, so the next reconcile resumes after a crash at any point.
  */
 final class Reconciliation {
-    /** A person has to act: no need to look often. */
+    /** Requeue delay after an incident, which needs manual action. */
     static final Duration AFTER_INCIDENT = Duration.ofSeconds(10);
 
     /**
-     * While nothing changes, only what nodes say of themselves is asked for, once in some blocks; Kubernetes tells the rest by
-     * itself.
+     * An idle network's nodes are polled once per this many blocks; changes to Kubernetes objects trigger a reconcile
+     * through watches.
      */
     private static final int BLOCKS_AT_REST = 5;
 
     private static final Duration LEAST_AT_REST = Duration.ofSeconds(5);
     private static final Duration MOST_AT_REST = Duration.ofSeconds(15);
 
-    /** Nobody watches Jobs. */
+    /** Requeue delay during a restore; Jobs are not watched. */
     private static final Duration WHILE_RESTORING = Duration.ofSeconds(2);
 
-    /** "At once", while the caches take in what was just written. */
+    /** Shortest requeue delay, which lets the informer caches catch up with the last write. */
     private static final Duration AT_ONCE = Duration.ofMillis(50);
 
     private final TimeNetwork network;
@@ -117,7 +115,7 @@ final class Reconciliation {
         this.reports = new StatusReports(network, status, events, operator);
     }
 
-    /** Does it; returns when to look again. */
+    /** Runs the reconcile and returns the requeue delay. */
     Duration run() {
         try {
             return follow();
@@ -269,8 +267,8 @@ final class Reconciliation {
     }
 
     /**
-     * Masternodes of a deleted network of this name end once their peers have no names any more (node, DeletedNetwork): with
-     * those of this network they would wait for each other.
+     * Waits for the Pods of a deleted network of the same name. They exit once their peers' names stop resolving (see
+     * DeletedNetwork in the node); if this network's names resolved, they would wait for each other.
      */
     private void awaitPredecessor() throws IncidentException {
         List<Pod> pods = cluster.all(Pod.class);
@@ -285,8 +283,8 @@ final class Reconciliation {
     }
 
     /**
-     * Kubernetes deletes the Pods of a namespace first, and all else once they have ended. Masternodes that still find the names
-     * of their peers would wait for each other as long as they may.
+     * Deletes the peer Service if the namespace is terminating. Kubernetes deletes all else only after the Pods, and
+     * masternodes that still resolve their peers would wait for each other until their timeout.
      */
     private void letGoWithNamespace() throws IncidentException {
         List<Pod> pods = cluster.all(Pod.class);
@@ -307,7 +305,7 @@ final class Reconciliation {
                 && created.isBefore(Instant.parse(network.getMetadata().getCreationTimestamp()));
     }
 
-    /** The network as the genesis of a joined chain has it, once a node has sent that. */
+    /** Returns the network with the settings from a joined chain's genesis, once a node has supplied it. */
     private TimeNetwork decided(NetworkMembers identity) {
         return JoinedChain.resolve(network, identity::genesis);
     }
@@ -336,14 +334,14 @@ final class Reconciliation {
         return next.compareTo(AT_ONCE) < 0 ? AT_ONCE : next;
     }
 
-    /** Until the next look at a network that is as it should be. */
+    /** Returns the requeue delay of an idle, healthy network. */
     static Duration atRest(Duration blockInterval) {
         Duration blocks = blockInterval.multipliedBy(BLOCKS_AT_REST);
         return Collections.min(
                 List.of(MOST_AT_REST, Collections.max(List.of(LEAST_AT_REST, blocks))));
     }
 
-    /** After an error that a retry may get past. */
+    /** Publishes fresh observations after a retryable error. */
     private void refresh() {
         if (!hasObserved) {
             TimeNetworkStatus previous = status.stored();
@@ -354,7 +352,7 @@ final class Reconciliation {
         }
     }
 
-    /** The stored status, with the masternodes as they are now if this reconcile did not get as far as observing them. */
+    /** Returns the stored status, with fresh observations unless this reconcile has already published some. */
     private TimeNetworkStatus measured() {
         TimeNetworkStatus stored = status.stored();
         if (hasObserved || stored.chain() == null) {

@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The stored revisions of a network. Written once each: what a masternode goes back to is what it ran. */
+/** Manages a network's ControllerRevisions. Each is immutable, so a rollback restores exactly what ran before. */
 final class Revisions {
     private final TimeNetwork network;
     private final ClusterView cluster;
@@ -41,7 +41,7 @@ final class Revisions {
     private final SettingsFiles settings;
     private final Names names;
 
-    /** Id of the revision that the spec asks for. */
+    /** ID of the desired revision. */
     private final String desired;
 
     private final Map<String, Optional<RevisionContent>> found = new HashMap<>();
@@ -57,7 +57,7 @@ final class Revisions {
         this.desired = Revision.of(network.getSpec()).id();
     }
 
-    /** The revision that the spec asks for, if it is not kept yet. */
+    /** Returns the desired revision, if it is not stored yet. */
     Optional<RevisionContent> findNew(List<MasternodeIdentity> masternodes) {
         if (cluster.find(ControllerRevision.class, names.revision(desired)).isPresent()) {
             return Optional.empty();
@@ -77,7 +77,7 @@ final class Revisions {
         return Optional.of(content);
     }
 
-    /** Keeps a revision, with the settings that its Pods read. */
+    /** Stores a revision and the settings ConfigMaps that its Pods mount. */
     void keep(RevisionContent revision) throws IncidentException {
         settings.ensure(revision.configMaps());
         applier.createOnce(revision.resource(network));
@@ -85,8 +85,8 @@ final class Revisions {
     }
 
     /**
-     * Repairs and adopts the revisions that are in use, and their settings. One that was deleted is written again
-     * as this process saw it last: the spec cannot render an earlier revision.
+     * Repairs and adopts the revisions in use, and their settings. A deleted revision is recreated from this process's
+     * cache, because the spec cannot render an earlier revision.
      */
     void repair(TimeNetworkStatus status) throws IncidentException {
         Set<String> mounted = new TreeSet<>();
@@ -110,7 +110,7 @@ final class Revisions {
         settings.ensure(mounted);
     }
 
-    /** A revision as it is stored. */
+    /** Returns a stored revision, or raises an incident if it is missing. */
     RevisionContent require(String id) throws IncidentException {
         Optional<RevisionContent> stored = find(id);
         if (stored.isEmpty()) {
@@ -122,7 +122,7 @@ final class Revisions {
         return stored.get();
     }
 
-    /** The kept revisions whose Pods look in this pool as those of a kept one do, that one included. */
+    /** Returns the stored revisions whose Pods in this pool are equivalent to those of {@code id}, itself included. */
     Set<String> alike(String id, String pool) {
         Optional<RevisionContent> content = find(id);
         return kept().filter(other ->
@@ -134,7 +134,7 @@ final class Revisions {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Ids of all that are kept; the informer may not have seen the one that the spec asks for. */
+    /** Returns the IDs of all stored revisions and of the desired one, which the informer may not have seen yet. */
     private Stream<String> kept() {
         return Stream.concat(
                         Stream.of(desired),
@@ -143,7 +143,7 @@ final class Revisions {
                 .distinct();
     }
 
-    /** A revision as it is stored; the informer may not have seen one that was just made. */
+    /** Returns a stored revision, even one so new that the informer has not seen it. */
     Optional<RevisionContent> find(String id) {
         return found.computeIfAbsent(id, this::read);
     }
@@ -174,7 +174,7 @@ final class Revisions {
         return read;
     }
 
-    /** Deletes the revisions that nothing goes back to any more, and the settings that they alone read. */
+    /** Deletes unused revisions, and the settings ConfigMaps that only they mount. */
     void removeUnused(TimeNetworkStatus status) {
         Set<String> used = used(status);
         List<ControllerRevision> kept = new ArrayList<>();
@@ -191,7 +191,7 @@ final class Revisions {
                         .flatMap(content -> content.configMaps().stream()));
     }
 
-    /** What the spec asks for, what a masternode or its Pod runs, what a rollback goes to, and the history. */
+    /** Returns the revisions of the spec, StatefulSets, Pods, rollback target, current rollout and history. */
     private Set<String> used(TimeNetworkStatus status) {
         Set<String> used = new HashSet<>();
         used.add(desired);

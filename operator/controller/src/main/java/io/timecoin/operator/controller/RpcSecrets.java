@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** The Secrets that all nodes of a network share for their RPC port. */
+/** Manages the RPC Secrets that all nodes of a network share. */
 record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
     private static final String TOKEN_ENTRY = "token";
     private static final int TOKEN_BYTES = 32;
@@ -47,7 +47,7 @@ record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
                 .build();
     }
 
-    /** Holds a new revision back while its certificate is missing: its Pods could not start, or would serve no TLS. */
+    /** Blocks a new revision while its certificate is missing: its Pods could not start, or would serve no TLS. */
     void requireCertificate() throws IncidentException {
         TlsSpec tls = network.getSpec().rpc().tls();
         if (tls == null) {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The ConfigMaps with the settings of nodes. Each is immutable, and named by the hash of its text. */
+/** Manages the ConfigMaps with the nodes' settings. Each is immutable and named after the hash of its text. */
 final class SettingsFiles {
     private final TimeNetwork network;
     private final ClusterView cluster;
@@ -38,8 +38,8 @@ final class SettingsFiles {
     }
 
     /**
-     * Creates, repairs or adopts the settings among the ConfigMaps that Pods mount. Settings of an earlier spec are repaired
-     * as this process saw them last.
+     * Creates, repairs or adopts the settings ConfigMaps that Pods mount. Those of an earlier spec are repaired from
+     * this process's cache.
      */
     void ensure(Set<String> mounted) throws IncidentException {
         for (String name : mounted.stream().filter(names::isSettings).toList()) {
@@ -80,7 +80,7 @@ final class SettingsFiles {
         return new NodeConfigFile(file.getData().getOrDefault(ConfigMaps.SETTINGS_FILE, ""));
     }
 
-    /** Deletes the settings that are neither mounted nor what the spec asks for. */
+    /** Deletes the settings ConfigMaps that are neither mounted nor desired. */
     void removeUnused(Stream<String> mounted) {
         Set<String> used =
                 Stream.concat(Stream.of(names.settings(current.hash())), mounted)

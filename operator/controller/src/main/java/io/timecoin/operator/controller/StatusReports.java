@@ -13,7 +13,7 @@ import java.time.Instant;
 record StatusReports(
         TimeNetwork network, StatusWriter status, EventWriter events, OperatorContext operator) {
 
-    /** Adds an incident to what was measured, and emits an event if the incident is new. */
+    /** Adds an incident to the observed status, and emits an event if the incident is new. */
     void report(Incident incident, TimeNetworkStatus measured) {
         TimeNetworkStatus previous = status.stored();
         Instant now = operator.clock().instant();
@@ -25,7 +25,7 @@ record StatusReports(
         }
     }
 
-    /** Metrics come first, since they need no API server. Returns whether the status was written. */
+    /** Updates the metrics first, since they need no API server. Returns whether the status was written. */
     boolean publish(TimeNetworkStatus edited) {
         TimeNetworkStatus next = summarized(edited);
         operator.metrics().show(network, next);
@@ -33,7 +33,7 @@ record StatusReports(
                 && status.store(next);
     }
 
-    /** With {@code Reconciling} or {@code Stalled} as they follow from conditions that the controller edited. */
+    /** Recomputes {@code Reconciling} and {@code Stalled} after the controller has edited the conditions. */
     TimeNetworkStatus summarized(TimeNetworkStatus edited) {
         return Kstatus.addTo(edited, status.stored(), operator.clock().instant());
     }

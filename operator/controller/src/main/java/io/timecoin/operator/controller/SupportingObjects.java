@@ -32,7 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The objects around the masternodes: what a change of restarts nobody. */
+/** Reconciles the objects that can change without a restart: Services, the peer list, budgets and policies. */
 final class SupportingObjects {
     private final TimeNetwork network;
     private final ClusterView cluster;
@@ -40,7 +40,7 @@ final class SupportingObjects {
     private final Hosts hosts;
     private final Names names;
 
-    /** All that the list of peers depends on; the ports are those of the chain, which cannot change. */
+    /** The inputs that determine the peer list. Ports are omitted, because they cannot change. */
     private record PeerRecipe(
             String network,
             List<Peer> others,
@@ -57,7 +57,7 @@ final class SupportingObjects {
         this.names = new Names(network.getMetadata().getName());
     }
 
-    /** Brings all of them to what the spec asks for, and takes away what it no longer does. */
+    /** Applies the desired objects and deletes those that the spec no longer asks for. */
     void apply(NetworkMembers identity) throws IncidentException {
         applyPeers(identity.masternodes());
         new RpcSecrets(network, cluster, applier).ensureClientTokens();
@@ -76,7 +76,7 @@ final class SupportingObjects {
         removeUnwanted(external);
     }
 
-    /** Written as text, so made only where it may differ. */
+    /** The peer list is rendered as text, so it is only built when its inputs may have changed. */
     private void applyPeers(List<MasternodeIdentity> masternodes) throws IncidentException {
         List<PeerList.Entry> advertised = new OuterAddresses(names, cluster, hosts).of(masternodes);
         applier.apply(
@@ -91,7 +91,7 @@ final class SupportingObjects {
                 cluster.find(ConfigMap.class, names.peers()));
     }
 
-    /** Prometheus may not be there; then nothing is made and nothing is wrong. */
+    /** Applies or deletes the ServiceMonitor. Does nothing in a cluster without the Prometheus operator. */
     void applyMonitor(KubernetesClient client) throws IncidentException {
         HasMetadata monitor = MetricsMonitor.of(network);
         if (!MetricsMonitor.isWanted(network)) {
@@ -102,8 +102,8 @@ final class SupportingObjects {
     }
 
     /**
-     * So many Pods have to stay that the chain has its quorum, whoever goes: a standby, or a masternode that joins
-     * or has left, has a Pod and no vote. One whose StatefulSet is about to be made again counts. Before blocks come, the genesis does.
+     * Returns how many Pods must stay for a quorum, whichever are evicted: standbys and joining or departed masternodes
+     * have no vote. A StatefulSet about to be recreated counts. Without a chain status, the genesis is used.
      */
     private int leastPods(NetworkMembers identity) {
         if (network.getSpec().hibernated()) {
@@ -123,7 +123,7 @@ final class SupportingObjects {
         return new Quorum(members).leastOf((int) Math.max(Math.min(members, identities), sets));
     }
 
-    /** The operator may not delete a budget, so one that outlives its pool protects nothing. */
+    /** The operator may not delete a budget, so one that outlives its pool is set to protect nothing. */
     private Optional<PodDisruptionBudget> rpcBudget(NetworkMembers identity) {
         TimeNetworkSpec spec = network.getSpec();
         long awake =

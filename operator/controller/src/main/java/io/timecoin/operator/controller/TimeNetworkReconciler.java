@@ -26,10 +26,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Follows each TimeNetwork. An exception means that the pass is tried again, at first soon and then at most every half
- * minute, for ever: an API server that is away comes back.
+ * Reconciles TimeNetworks. A reconcile that throws is retried indefinitely, with exponential backoff of up to 30
+ * seconds, to outlast an API server outage.
  *
- * <p>Without a finalizer: everything that goes with a network is owned by it.
+ * <p>No finalizer is needed: owner references delete everything that must go with a network.
  */
 @ControllerConfiguration(name = "timenetwork", fieldManager = Applier.FIELD_MANAGER)
 @GradualRetry(

@@ -1,4 +1,4 @@
-/** The operator on Kubernetes: looks at a TimeNetwork, lets the rollout core decide, and does what follows. */
+/** The Kubernetes operator: observes a TimeNetwork, lets the rollout core decide, and executes the decision. */
 @NullMarked
 package io.timecoin.operator.controller;
 

@@ -30,18 +30,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes objects of one network. What belongs to somebody else is never touched, and what is as it should be is not
- * written.
+ * Writes a network's objects to the API server. It never modifies objects that belong to something else, and skips
+ * those that are up to date.
  */
 public final class Applier {
-    /** Name under which the API server keeps which fields are the operator's. */
+    /** The operator's field manager for server-side apply. */
     public static final String FIELD_MANAGER = "time-operator";
 
-    /** Answers that mean no, and not that something is out of order: invalid, or against a quota or a policy. */
+    /** Status codes of a definitive rejection: the object is invalid, or violates a quota or policy. */
     private static final Set<Integer> REFUSALS =
             Set.of(HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_FORBIDDEN, 422);
 
-    /** How it says so when an object is applied. */
+    /** The error text of server-side apply for an unknown field. */
     private static final String UNKNOWN_FIELD = "field not declared in schema";
 
     /** With this field a patch applies only to the version that was read. */
@@ -54,9 +54,9 @@ public final class Applier {
     private final VersionCache<Object> settled;
 
     /**
-     * For one network.
+     * Creates an applier for one network.
      *
-     * @param settled live objects that need no write, each with the recipe of what it holds
+     * @param settled live objects known to be up to date, each with the inputs that it was built from
      */
     public Applier(KubernetesClient client, TimeNetwork network, VersionCache<Object> settled) {
         this.client = client;
@@ -65,9 +65,9 @@ public final class Applier {
     }
 
     /**
-     * Brings the live object to the desired one.
+     * Applies the desired object unless the live one is up to date.
      *
-     * @param known the live object, if it was seen
+     * @param known the cached live object, if any
      */
     public void apply(HasMetadata desired, Optional<? extends HasMetadata> known)
             throws IncidentException {
@@ -75,11 +75,11 @@ public final class Applier {
     }
 
     /**
-     * Brings the live object to the one that a recipe makes. It is not made, nor compared, where the live object was found
-     * to hold all of it before and has not changed since.
+     * Applies the object built from {@code recipe}. Building and comparing are skipped if the live object was found up
+     * to date for the same recipe and has not changed since.
      *
-     * @param recipe all that the object depends on; of equal ones equal objects are made
-     * @param known the live object, if it was seen
+     * @param recipe all inputs of the object; equal recipes must yield equal objects
+     * @param known the cached live object, if any
      */
     public void apply(
             Object recipe,
@@ -111,10 +111,10 @@ public final class Applier {
     }
 
     /**
-     * Brings the live object to the desired one, and returns it as it was before; a new one as it is now.
+     * Applies the desired object. Returns the live object as it was before, or the newly created one.
      *
-     * @param known the live object, if it was seen
-     * @throws IncidentException also where the operator may not read objects of this kind
+     * @param known the cached live object, if any
+     * @throws IncidentException also if the operator may not read objects of this kind
      */
     public <T extends HasMetadata> T ensure(T desired, Optional<T> known) throws IncidentException {
         try {
@@ -127,8 +127,8 @@ public final class Applier {
     }
 
     /**
-     * Lets the API server judge an object without storing it. Asked once: the client would ask for a minute on end whether a field
-     * that Kubernetes does not know is known by now.
+     * Validates an object with a server-side dry run. Retries are off, because the client would retry an unknown-field
+     * error for a minute.
      */
     public void check(HasMetadata desired) throws IncidentException {
         KubernetesClient once =
@@ -145,12 +145,12 @@ public final class Applier {
         }
     }
 
-    /** Whether the API server said no, so that a retry is of no use. */
+    /** Whether the API server rejected the request definitively, so that a retry is pointless. */
     public static boolean isRefusal(KubernetesClientException e) {
         return REFUSALS.contains(e.getCode());
     }
 
-    /** What is refused stays so until a person acted; whatever else went wrong may be over with the next pass. */
+    /** Converts a rejection, which needs manual action, to an incident. Rethrows other errors for a retry. */
     private static IncidentException refusal(HasMetadata desired, KubernetesClientException e) {
         if (!isRefusal(e) && !isUnknownField(e)) {
             throw e;
@@ -166,15 +166,15 @@ public final class Applier {
                                         : e.getStatus().getMessage()));
     }
 
-    /** A field that Kubernetes does not know is an error of its own to an API server, by the code of its answer. */
+    /** The API server reports an unknown field as an internal error, so only the message identifies it. */
     private static boolean isUnknownField(KubernetesClientException e) {
         return e.getMessage() != null && e.getMessage().contains(UNKNOWN_FIELD);
     }
 
     /**
-     * Creates an object that is never written again.
+     * Creates an object whose content is never updated.
      *
-     * @return the live object: the new one, or the one that was there already
+     * @return the live object, whether new or existing
      */
     public <T extends HasMetadata> T createOnce(T object) throws IncidentException {
         try {
@@ -191,7 +191,7 @@ public final class Applier {
         }
     }
 
-    /** Whether the network's namespace is being deleted. A dry run tells it without a right outside of the namespace. */
+    /** Whether the network's namespace is terminating. A dry run shows this without cluster-wide permissions. */
     public boolean isNamespaceGoing() {
         ConfigMap trial =
                 new ConfigMapBuilder()
@@ -213,14 +213,14 @@ public final class Applier {
         }
     }
 
-    /** Whether the cluster gives each namespace users of its own. */
+    /** Whether the cluster is OpenShift, which assigns each namespace its own range of user IDs. */
     public boolean isOpenShift() {
         return client.supports("security.openshift.io/v1", "SecurityContextConstraints");
     }
 
-    /** The live object of this kind and name, asked of the API server itself. */
+    /** Reads the object of this kind and name from the API server, bypassing the cache. */
     public <T extends HasMetadata> Optional<T> read(T object) {
-        // A spec may hold any text as a name, and the client would put it into a URL as it is.
+        // A name from the spec can be any text, and the client does not escape it in URLs.
         return KubernetesResourceUtil.isValidSubdomainName(object.getMetadata().getName())
                 ? Optional.ofNullable(client.resource(object).get())
                 : Optional.empty();
@@ -237,7 +237,6 @@ public final class Applier {
                         .build());
     }
 
-    /** The Pods of a Job. */
     public List<Pod> podsOf(Job job) {
         return client.pods()
                 .inNamespace(job.getMetadata().getNamespace())
@@ -246,7 +245,7 @@ public final class Applier {
                 .getItems();
     }
 
-    /** Asks for a larger volume. */
+    /** Requests a volume expansion. */
     public void grow(PersistentVolumeClaim claim, String size) {
         LOG.info("grows {} to {}", claim.getMetadata().getName(), size);
         client.resource(claim)
@@ -256,15 +255,14 @@ public final class Applier {
                                 .formatted(size));
     }
 
-    /** Deletes an object that the spec no longer asks for. */
     public void delete(HasMetadata object) {
         LOG.info("deletes {} {}", object.getKind(), object.getMetadata().getName());
         client.resource(object).delete();
     }
 
     /**
-     * Deletes the network's own object of this kind and name, if there is one and the cluster knows the kind. Nobody
-     * watches such objects: the API server is asked once for each change of the spec.
+     * Deletes the network's object of this kind and name, if it exists and the cluster supports the kind. The kind is
+     * not watched, so the API server is queried once per generation.
      */
     public void deleteUnwatched(HasMetadata unwanted) {
         String uid = network.getMetadata().getUid();
@@ -278,7 +276,7 @@ public final class Applier {
         settled.keep(uid, spec, unwanted.getKind());
     }
 
-    /** Deletes the object of this kind and name if it is the network's. What the operator may not read it has not made. */
+    /** Deletes the object of this kind and name if the network owns it. A Forbidden response is only logged. */
     public void deleteIfOwn(HasMetadata unwanted) {
         try {
             read(unwanted)
@@ -292,13 +290,13 @@ public final class Applier {
         }
     }
 
-    /** Deletes a Pod with all the time that it has to end, and only if it is still the one with this UID. */
+    /** Deletes a Pod with its full grace period, if it still has this UID. */
     public void deletePod(String name, String uid) {
         LOG.info("deletes Pod {}: another takes its place", name);
         deletion().delete(name, uid);
     }
 
-    /** Deletes a Pod within seconds, and only if it is still the one with this UID. */
+    /** Deletes a Pod with a short grace period, if it still has this UID. */
     public void endPod(String name, String uid) {
         LOG.info("ends Pod {} within seconds", name);
         deletion().end(name, uid);
@@ -309,10 +307,10 @@ public final class Applier {
     }
 
     /**
-     * Repairs the metadata of an object whose content is never written again.
+     * Repairs the labels and owners of an object whose content is never updated.
      *
-     * @param labels added to those that it has
-     * @param owners who takes the object with it; nobody for an object that stays
+     * @param labels added to its existing labels
+     * @param owners its owner references; empty for an object that must outlive the network
      * @throws IncidentException if the object belongs to something else
      */
     public void adopt(HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
@@ -339,10 +337,10 @@ public final class Applier {
     }
 
     /**
-     * Writes one annotation, unless the object is another by now.
+     * Sets one annotation, with optimistic locking.
      *
      * @return the live object
-     * @throws KubernetesClientException if it is, with the code of a conflict
+     * @throws KubernetesClientException with a conflict status if the object has changed since it was read
      */
     public <T extends HasMetadata> T annotate(T live, String annotation, String value) {
         LOG.info("annotates {} {}", live.getKind(), live.getMetadata().getName());
@@ -355,7 +353,7 @@ public final class Applier {
                         Map.of(annotation, value)));
     }
 
-    /** Writes one annotation of an object that other controllers keep changing. */
+    /** Sets one annotation without optimistic locking, for objects that other controllers update often. */
     public void mark(HasMetadata live, String annotation, String value) {
         patchMetadata(live, Map.of("annotations", Map.of(annotation, value)));
     }
@@ -367,7 +365,7 @@ public final class Applier {
                         new KubernetesSerialization().asJson(Map.of("metadata", metadata)));
     }
 
-    /** Refuses to go on with an object that is not this network's own. */
+    /** Raises an incident if the object does not belong to this network. */
     public void refuseForeign(HasMetadata live) throws IncidentException {
         String name = network.getMetadata().getName();
         Optional<OwnerReference> another =

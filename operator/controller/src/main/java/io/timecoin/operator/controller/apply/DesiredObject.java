@@ -17,15 +17,15 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * An object as the operator wants it, stamped with a hash of itself.
+ * Wraps a desired object, and annotates it with a hash of its content.
  *
- * <p>A live object needs no write if it carries the same hash (so that nothing was taken out of the desired one since)
- * and still holds every field of it (so that nobody changed one since). Fields that others own are left alone.
+ * <p>A live object is up to date if it has the same hash (no field was removed from the desired object) and still
+ * contains every desired field (no drift). Fields that other managers own are ignored.
  */
 final class DesiredObject {
     private static final String NAME = "name";
 
-    /** Fields to which nobody may add: one more label in a selector selects other Pods. */
+    /** Fields that must match exactly: an extra label in a selector changes which Pods it selects. */
     private static final Set<String> SELECTORS = Set.of("selector", "podSelector");
 
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
@@ -82,8 +82,7 @@ final class DesiredObject {
                             holds(field.getKey(), live.path(field.getKey()), field.getValue()));
         }
         if (desired.isArray() && isNamed(desired)) {
-            // Others may add elements of their own, such as a sidecar: the API server merges by
-            // name.
+            // The API server merges by name, so others may add elements such as a sidecar.
             return desired.valueStream()
                     .allMatch(element ->
                             live.valueStream()
@@ -102,14 +101,14 @@ final class DesiredObject {
         return list.valueStream().allMatch(element -> element.path(NAME).isTextual());
     }
 
-    /** The API server leaves out what is empty. */
+    /** The API server omits empty values. */
     private static boolean isEmpty(JsonNode desired) {
         return desired.isNull()
                 || (desired.isContainerNode() && desired.isEmpty())
                 || (desired.isTextual() && desired.textValue().isEmpty());
     }
 
-    /** The API server writes quantities its own way: 1000m as 1. */
+    /** The API server canonicalizes quantities, for example 1000m to 1. */
     private static boolean isSameQuantity(String live, String desired) {
         try {
             return new Quantity(live).equals(new Quantity(desired));

@@ -3,49 +3,49 @@ package io.timecoin.operator.controller.apply;
 import io.timecoin.operator.rollout.status.Finding;
 
 /**
- * Something that the operator must not go on from: nothing is made, replaced or deleted until a person acted.
+ * Describes a problem that blocks the reconcile: nothing is created, replaced or deleted until it is resolved.
  *
- * @param message what is wrong with which object, and what to do
+ * @param message what is wrong with which object, and how to fix it
  */
 public record Incident(Reason reason, String message) {
-    /** As a condition that is false, for a part that the network can do without. */
+    /** Returns the incident as a False condition, for an optional component that must not block the network. */
     public Finding finding(String condition) {
         return new Finding(condition, false, reason.text(), message);
     }
 
-    /** What is wrong. */
+    /** The cause of an incident. */
     public enum Reason {
-        /** The Secret of a masternode that the genesis names is gone. */
+        /** The key Secret of a registered masternode is missing. */
         KEY_SECRET_MISSING("KeySecretMissing"),
-        /** A Secret holds another key than the genesis names, or none. */
+        /** A key Secret holds no key, or not the registered one. */
         KEY_MISMATCH("KeyMismatch"),
-        /** The Secret that the spec brings has no usable key for a masternode. */
+        /** A user-supplied Secret has no usable key. */
         KEYS_NOT_FOUND("KeysNotFound"),
-        /** The spec brings other keys than those that masternodes are registered with. */
+        /** The spec names a key source other than the one that the masternodes' keys came from. */
         KEY_SOURCE_CHANGED("KeySourceChanged"),
-        /** The genesis is gone while masternodes run its chain. */
+        /** The genesis is missing while masternodes run its chain. */
         GENESIS_MISSING("GenesisMissing"),
-        /** A genesis that was kept is of another chain than the spec asks for. */
+        /** The stored genesis belongs to a different chain than the spec describes. */
         GENESIS_DIFFERS("GenesisDiffers"),
-        /** The chain refuses what the spec writes into its genesis. */
+        /** The spec yields an invalid genesis. */
         GENESIS_REFUSED("GenesisRefused"),
-        /** An object of the name that the network needs belongs to somebody else. */
+        /** An object name that the network needs is taken by something else. */
         NAME_TAKEN("NameTaken"),
-        /** The network that had this name is not gone yet. */
+        /** A deleted network of the same name is still terminating. */
         PREDECESSOR_GOING("PredecessorGoing"),
-        /** Its namespace is being deleted. */
+        /** The network's namespace is terminating. */
         NAMESPACE_GOING("NamespaceGoing"),
-        /** The API server refuses an object that follows from the spec. */
+        /** The API server rejects an object built from the spec. */
         OBJECT_REFUSED("ObjectRefused"),
-        /** The API server stores a value in the spec that the operator cannot read. */
+        /** The stored spec has a value that the operator cannot parse. */
         SPEC_UNREADABLE("SpecUnreadable"),
-        /** A new volume is to come from a storage class that does not exist. */
+        /** The storage class of a new volume does not exist. */
         STORAGE_CLASS_MISSING("StorageClassMissing"),
         /** The Secret that spec.rpc.tls names is missing or incomplete. */
         TLS_SECRET_MISSING("TlsSecretMissing"),
-        /** A new network cannot begin with the backup that its spec names. */
+        /** A new network cannot be restored from the backup that its spec names. */
         RESTORE_FAILED("RestoreFailed"),
-        /** The stored templates of a revision are gone. */
+        /** The Pod templates of a revision are missing. */
         REVISION_MISSING("RevisionMissing");
 
         private final String text;

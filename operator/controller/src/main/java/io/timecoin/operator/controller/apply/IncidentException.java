@@ -2,7 +2,7 @@ package io.timecoin.operator.controller.apply;
 
 import java.io.Serial;
 
-/** Ends a pass at an {@link Incident}. */
+/** Aborts a reconcile because of an {@link Incident}. */
 public final class IncidentException extends Exception {
     @Serial private static final long serialVersionUID = 1L;
 

@@ -8,19 +8,19 @@ import java.net.HttpURLConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes Pods of a namespace, unforced and each only if it is still the one that was meant. */
+/** Deletes Pods gracefully, with a UID precondition so that a replacement Pod is never deleted by mistake. */
 record PodDeletion(KubernetesClient client, String namespace) {
     private static final Logger LOG = LoggerFactory.getLogger(PodDeletion.class);
 
-    /** For a masternode that is not to wait; all that matters is on disk at any moment. */
+    /** Grace period for a masternode that must not wait; its essential state is always on disk. */
     private static final long END_SECONDS = 10;
 
-    /** With all the time that the Pod has to end. */
+    /** Deletes the Pod with its full grace period. */
     void delete(String name, String uid) {
         delete(name, uid, new DeleteOptions());
     }
 
-    /** Within seconds. One that is on its way already keeps the time that it was given: the kubelet shortens none. */
+    /** Deletes the Pod with a short grace period. The kubelet does not shorten that of a Pod already terminating. */
     void end(String name, String uid) {
         delete(name, uid, new DeleteOptionsBuilder().withGracePeriodSeconds(END_SECONDS).build());
     }

@@ -1,4 +1,4 @@
-/** Writing to the API server: only what differs, and only what is the network's own. */
+/** Writes to the API server: only objects that have changed, and only those that belong to the network. */
 @NullMarked
 package io.timecoin.operator.controller.apply;
 

@@ -34,9 +34,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The objects of a console. All belong to its Service and go with it, so the operator need not watch or delete their kinds.
+ * Builds a console's objects. Its Service owns them all, so the operator need not watch or delete their kinds.
  *
- * @param owner that Service, as the API server has it
+ * @param owner the live Service
  */
 record ConsoleObjects(TimeNetwork network, Service owner) {
     private static final String PORT = "http";
@@ -75,14 +75,14 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .build();
     }
 
-    /** With copies of the tokens of masternodes: the Secrets that they come from hold private keys too. */
+    /** Builds the Secret with copies of the masternodes' RPC tokens, since the key Secrets hold private keys too. */
     Secret credentials(Map<String, String> entries) {
         Map<String, String> data = new TreeMap<>(entries);
         data.replaceAll((_, text) -> SecretEntries.encode(text));
         return new SecretBuilder().withMetadata(metadata()).withData(data).build();
     }
 
-    /** Where the console writes a {@link ConsoleRequest}: the only object that it may change. */
+    /** Builds the ConfigMap for a {@link ConsoleRequest}, the only object that the console may modify. */
     ConfigMap requests() {
         return new ConfigMapBuilder().withMetadata(metadata()).build();
     }
@@ -132,7 +132,7 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .build();
     }
 
-    /** @param credentials a Pod reads its key once, so another Secret is another Pod */
+    /** Builds the Deployment. The console reads its key once, so a recreated Secret restarts the Pod. */
     Deployment deployment(String image, Secret credentials) {
         Map<String, String> labels = Labels.selectingConsole(network.getMetadata().getName());
         return new DeploymentBuilder()

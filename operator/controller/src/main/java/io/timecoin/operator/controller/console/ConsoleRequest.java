@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a console asks of the operator, as entries of the console's ConfigMap. The console may write anything there, so every
- * field is untrusted text.
+ * Represents a request from the console to the operator, stored in the console's ConfigMap. The console can write
+ * anything there, so every field is untrusted text.
  *
- * @param id tells this request from the previous one
+ * @param id distinguishes this request from the previous one
  * @param action {@code pause}, {@code resume}, {@code promote} or {@code roll-back}
- * @param generation of the TimeNetwork when it was asked; carrying a request out changes that, so none is carried out twice
+ * @param generation the TimeNetwork's generation when the request was submitted; a change of the spec increments it, so
+ *     none is applied twice
  */
 record ConsoleRequest(String id, String action, String generation) {
     private static final String ID = "id";
@@ -23,7 +24,7 @@ record ConsoleRequest(String id, String action, String generation) {
     private static final String GENERATION = "generation";
     private static final String OUTCOME = "outcome";
 
-    /** The outcome of a request that was carried out; any other is the reason for a refusal. */
+    /** The outcome of an executed request; any other outcome is the reason for a rejection. */
     static final String DONE = "done";
 
     static ConsoleRequest of(NetworkChange change, long generation) {
@@ -31,7 +32,7 @@ record ConsoleRequest(String id, String action, String generation) {
                 UUID.randomUUID().toString(), action(change), Long.toString(generation));
     }
 
-    /** The request that waits for the operator, if any. */
+    /** Returns the pending request, if any. */
     static Optional<ConsoleRequest> pendingIn(ConfigMap requests) {
         Map<String, String> data = requests.getData();
         return data.containsKey(ACTION) && !data.containsKey(OUTCOME)
@@ -43,14 +44,14 @@ record ConsoleRequest(String id, String action, String generation) {
                 : Optional.empty();
     }
 
-    /** The change that it names, if it is one. */
+    /** Returns the requested change; empty for an unknown action. */
     Optional<NetworkChange> change() {
         return Arrays.stream(NetworkChange.values())
                 .filter(change -> action(change).equals(action))
                 .findFirst();
     }
 
-    /** The merge patch that submits it, in place of the previous request. */
+    /** Returns the merge patch that submits this request, replacing the previous one. */
     String submission() {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("data")
@@ -61,7 +62,7 @@ record ConsoleRequest(String id, String action, String generation) {
         return patch.toString();
     }
 
-    /** The merge patch that ends the pending request; it conflicts if the ConfigMap has changed since it was read. */
+    /** Returns the merge patch that completes the pending request; it conflicts if the ConfigMap has changed. */
     static String ending(ConfigMap requests, String outcome) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata")
@@ -70,7 +71,7 @@ record ConsoleRequest(String id, String action, String generation) {
         return patch.toString();
     }
 
-    /** How it has ended; empty while it is pending. */
+    /** Returns the outcome; empty while the request is pending. */
     Optional<String> outcomeIn(ConfigMap requests) {
         return id.equals(requests.getData().get(ID))
                 ? Optional.ofNullable(requests.getData().get(OUTCOME))

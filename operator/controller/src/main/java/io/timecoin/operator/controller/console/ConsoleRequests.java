@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what a console requests. This is the only place where the operator writes a spec, and it writes only {@code
- * rollout.paused}, or {@code image} with a value from the network's own history; to promote, it sets an annotation. RBAC cannot confine a patch to these fields.
+ * Executes console requests. This is the only place where the operator writes a spec, and it writes only {@code
+ * rollout.paused}, or {@code image} with a value from the network's own history; to promote, it sets an annotation.
+ * RBAC cannot confine a patch to these fields.
  */
 public record ConsoleRequests(TimeNetwork network, ClusterView cluster, KubernetesClient client) {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRequests.class);
@@ -34,7 +35,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
     /** Shows in {@code managedFields} on whose behalf the spec was changed. */
     private static final String FIELD_MANAGER = "time-console";
 
-    /** Carries out or refuses the pending request, if there is one; true if it was carried out. */
+    /** Executes or rejects the pending request, if any; returns whether it was executed. */
     public boolean serve(Instant now) {
         Optional<ConfigMap> requests =
                 cluster.find(ConfigMap.class, new Names(network.getMetadata().getName()).console())
@@ -61,7 +62,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
                 .equals(Long.toString(network.getMetadata().getGeneration() + 1));
     }
 
-    /** @return what was done, for people */
+    /** Executes the request and returns a description for the event. */
     private String carryOut(ConsoleRequest request) throws RefusedException {
         NetworkChange change =
                 request.change()
@@ -127,7 +128,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
         return image;
     }
 
-    /** Only in the spec that the request was checked against. */
+    /** Patches one field, if the generation is still the one that the request was validated against. */
     private void set(String path, Object value) throws RefusedException {
         ArrayNode patch = JsonNodeFactory.instance.arrayNode();
         patch.addObject()

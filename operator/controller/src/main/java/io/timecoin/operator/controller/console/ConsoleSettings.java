@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the operator tells the Pod of a console, by variables.
+ * Holds the settings that the operator passes to a console Pod as environment variables.
  *
- * @param hosts names by which browsers ask for it
+ * @param hosts the host names that browsers may use
  */
 public record ConsoleSettings(String network, List<String> hosts) {
     private static final String NETWORK = "TIME_CONSOLE_NETWORK";
@@ -27,7 +27,7 @@ public record ConsoleSettings(String network, List<String> hosts) {
         hosts = List.copyOf(hosts);
     }
 
-    /** With the names of its Service, and those of the spec. */
+    /** Returns a network's settings; the hosts are those of the spec and the DNS names of the Service. */
     static ConsoleSettings of(TimeNetwork network) {
         String name = network.getMetadata().getName();
         String service = new Names(name).console();
@@ -38,7 +38,7 @@ public record ConsoleSettings(String network, List<String> hosts) {
         return new ConsoleSettings(name, hosts);
     }
 
-    /** Those of a process, if it is to be a console. */
+    /** Reads the settings from the environment; empty if this process is not a console. */
     public static Optional<ConsoleSettings> of(Map<String, String> environment) {
         List<String> hosts = List.of(environment.getOrDefault(HOSTS, "localhost").split(",", -1));
         return Optional.ofNullable(environment.get(NETWORK))
@@ -51,7 +51,7 @@ public record ConsoleSettings(String network, List<String> hosts) {
                 new EnvVar(HOSTS, String.join(",", hosts), null));
     }
 
-    /** Serves the network of the client's namespace at every address of the Pod. */
+    /** Starts the console on all interfaces, for the network in the client's namespace. */
     public Console serve(KubernetesClient client) throws IOException {
         WatchedPods watched = new WatchedPods(client, client.getNamespace(), new Names(network));
         return Console.start(

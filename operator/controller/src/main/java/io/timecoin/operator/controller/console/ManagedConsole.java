@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Keeps the console of a network as its spec asks. What goes wrong with it is told, and holds up no masternode.
+ * Reconciles a network's console. Its failures are reported as a condition and never block the masternodes.
  *
- * @param image the operator's own, which has the console in it; none where the operator runs in no Pod
+ * @param image the operator's own image, which contains the console; empty if the operator runs outside a Pod
  */
 public record ManagedConsole(
         TimeNetwork network,
@@ -33,7 +33,7 @@ public record ManagedConsole(
         Supplier<Optional<String>> image) {
     private static final String CONDITION = "ConsoleAvailable";
 
-    /** Makes, mends or removes it; tells how it is where one is wanted. */
+    /** Creates, repairs or deletes the console; returns its condition if it is enabled. */
     public Optional<Finding> follow(List<MasternodeIdentity> masternodes) {
         if (!network.getSpec().console().enabled()) {
             cluster.find(Service.class, names().console()).ifPresent(applier::delete);
@@ -82,7 +82,7 @@ public record ManagedConsole(
                                 .formatted(names().console()));
     }
 
-    /** The key is made once: addresses that people keep go on working. */
+    /** The console key is generated once, so that bookmarked URLs stay valid. */
     private Secret credentials(ConsoleObjects objects, List<MasternodeIdentity> masternodes)
             throws IncidentException {
         Optional<Secret> live =

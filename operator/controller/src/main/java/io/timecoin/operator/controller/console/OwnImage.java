@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The image that this process runs in, as its Pod says: kustomize, Helm and webhooks may each have changed it. */
+/** Reads the operator's image from its own Pod, because kustomize, Helm or a webhook may have changed it. */
 public final class OwnImage implements Supplier<Optional<String>> {
-    /** As {@code manifests/operator} names it. */
+    /** The container's name in {@code manifests/operator}. */
     private static final String CONTAINER = "operator";
 
     private final KubernetesClient client;
@@ -20,7 +20,7 @@ public final class OwnImage implements Supplier<Optional<String>> {
         this.client = client;
     }
 
-    /** Nothing outside of a Pod, or without the right to read it. */
+    /** Returns the image; empty outside a Pod, or without permission to read the Pod. */
     @Override
     public Optional<String> get() {
         if (known.isEmpty()) {

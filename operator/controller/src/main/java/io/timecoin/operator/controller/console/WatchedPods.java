@@ -29,15 +29,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A network of Pods as its console sees it, with the rights of {@link ConsoleObjects#role}. */
+/** Gives the console access to a network on Kubernetes, with the permissions of {@link ConsoleObjects#role}. */
 public record WatchedPods(KubernetesClient client, String namespace, Names names)
         implements WatchedNetwork {
-    /** Above the longest reconcile, which may be under way when a request arrives. */
+    /** Longer than the longest reconcile, which may be in progress when a request arrives. */
     private static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /** What opens the buttons. */
+    /** Returns the key that authorizes the console's actions. */
     String key() {
         return SecretEntries.find(credentials(), Names.CONSOLE_KEY_ENTRY).orElseThrow();
     }
@@ -54,7 +54,7 @@ public record WatchedPods(KubernetesClient client, String namespace, Names names
                 .read();
     }
 
-    /** An unreadable field is left out; the status names it. */
+    /** Reads the network. An unreadable field is omitted; the status names it. */
     @Override
     public TimeNetwork seen() {
         NetworkReading reading = read();
@@ -92,7 +92,7 @@ public record WatchedPods(KubernetesClient client, String namespace, Names names
         return nodes;
     }
 
-    /** By its name only while it has no address: Java would remember where the Pod before it was. */
+    /** Prefers the Pod's IP to its DNS name, for which the JVM may have cached the previous Pod's address. */
     private URI address(String name, List<Pod> pods, int port) {
         return pods.stream()
                 .filter(pod -> pod.getMetadata().getName().equals(name))

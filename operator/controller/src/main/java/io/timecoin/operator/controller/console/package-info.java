@@ -1,4 +1,4 @@
-/** The console of a network on a cluster: the objects that run it, and how it sees the network from its Pod. */
+/** The web console on Kubernetes: the objects that run it, and its access to the network from its Pod. */
 @NullMarked
 package io.timecoin.operator.controller.console;
 

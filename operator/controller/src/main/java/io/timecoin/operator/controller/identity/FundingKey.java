@@ -22,15 +22,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The key that owns what a network's masternodes lock. The genesis of a test network pays it: it is made with that and never
- * again, for a later one would have no coins. On a main network coins are worth something, and nobody gets any but by the
- * spec. Where a chain is joined, people send them.
+ * Manages the funding key, which owns the masternodes' collateral. A Testnet genesis funds it, so it is created with
+ * the genesis and never regenerated: a later key would have no coins. A Mainnet genesis allocates only what the spec
+ * lists. On a joined chain, the user funds the key.
  */
 public record FundingKey(TimeNetwork network, ClusterView cluster, Applier applier) {
-    /** Reason of the condition while the Secret is gone. */
+    /** Condition reason while the Secret is missing. */
     public static final String LOST = "FundingSecretMissing";
 
-    /** What a new genesis pays to the key; makes the key where there is none. */
+    /** Returns a new genesis's allocations to the key; on Testnet, creates the key if it is missing. */
     List<Genesis.Allocation> allocations() throws IncidentException {
         return switch (network.getSpec().chain().network()) {
             case TESTNET -> TestnetFunding.allocations(ensure().publicKey());
@@ -38,7 +38,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
         };
     }
 
-    /** Makes the key to whose address people send the coins of masternodes that join; the view holds what was made. */
+    /** Creates the key for a joined chain, unless it exists or masternodes do. The user then funds its address. */
     void ensureForJoining() throws IncidentException {
         boolean joins =
                 network.getSpec().masternodes().stream().anyMatch(pool -> pool.tier() != Tier.NONE);
@@ -49,7 +49,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
         }
     }
 
-    /** On a joined chain the key is created before the first of them, and may own their collateral. */
+    /** On a joined chain the key is created before the first masternode, and may own their collateral. */
     private boolean hasMasternodes() {
         return cluster.all(StatefulSet.class).stream()
                 .flatMap(set -> Labels.find(set, Labels.TIER).flatMap(Labels::tier).stream())
@@ -96,7 +96,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
         }
     }
 
-    /** The key, if there is one that can be used. */
+    /** Returns the key, if a usable one exists. */
     public Optional<MasternodeKey> find() {
         return read().flatMap(FundingKey::keyOf);
     }
@@ -109,7 +109,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
         }
     }
 
-    /** Lets the Secret go or stay with the genesis, unless somebody brought it: the view holds what the operator made. */
+    /** Gives the Secret the same owners as the genesis. A user-supplied Secret is not in the view, and is skipped. */
     void own() throws IncidentException {
         Optional<Secret> made = cluster.find(Secret.class, FundingSecret.name(network));
         if (made.isPresent()) {

@@ -12,9 +12,9 @@ import io.timecoin.operator.controller.resources.ConfigMaps;
 import java.util.List;
 import java.util.Optional;
 
-/** The genesis of a chain that was joined: its nodes are told it by their peers, and the first that has it gives it to all. */
+/** Fetches a joined chain's genesis from the first node that has it from its peers, and stores it for all nodes. */
 public record GenesisOfOthers(TimeNetwork network, Applier applier) {
-    /** Keeps it once a node has it; from then on it is guarded as one's own is. */
+    /** Stores the genesis once a node has it; later reconciles verify it like a generated one. */
     public void keep(String hash, List<NodeAccess> nodes) throws IncidentException {
         Optional<Genesis> told =
                 nodes.stream()
@@ -26,7 +26,7 @@ public record GenesisOfOthers(TimeNetwork network, Applier applier) {
         }
     }
 
-    /** A node that has no genesis yet does not answer, and what is none is of no use. */
+    /** Returns empty if the node has no genesis yet, or its response is invalid. */
     private static Optional<Genesis> ask(NodeAccess node) {
         try (RpcClient rpc = new RpcClient(node)) {
             return Optional.of(rpc.call(Calls.genesis()));

@@ -37,17 +37,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Makes the keys and the genesis of a new network, and guards those of one that exists.
- *
- * <ol>
- *   <li>Without a genesis: a key for each masternode, then the genesis that names them. Interrupted, it goes on with the
- *       keys that are there.
- *   <li>With a genesis: its masternodes are those of the network, whatever the spec says, and where it admits others, those
- *       that joined since or are about to. Each must have its key.
+ * Creates the keys and genesis of a new network, and verifies those of an existing one. <ol>
+ * <li>Without a genesis, it creates a key per masternode and then the genesis, reusing keys after an interruption.
+ * <li>With a genesis, the masternodes are its members, regardless of the spec, plus (if it admits others) those that
+ * have joined or are about to. Each must have its key.
  * </ol>
- * Where a chain is joined, only keys are made. Its genesis may have masternodes of the same names: they belong to others.
  *
- * It guarantees that no second key is made for a masternode, and that no genesis is made while masternodes run another.
+ * <p>For a joined chain, only keys are created; genesis members of the same names belong to other owners.
+ *
+ * <p>A masternode never gets a second key, and no genesis is created while masternodes run another.
  */
 public final class Identities {
     private final TimeNetwork network;
@@ -78,7 +76,7 @@ public final class Identities {
                         .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The identity of the network; made if it is new. */
+    /** Returns the network's genesis and masternodes, creating them for a new network. */
     public NetworkMembers ensure() throws IncidentException {
         ConfigMap named = ConfigMaps.genesis(network, "");
         Optional<ConfigMap> known = cluster.find(ConfigMap.class, named.getMetadata().getName());
@@ -108,7 +106,7 @@ public final class Identities {
                 one -> hasPlace(genesis, one));
     }
 
-    /** The masternodes as far as genesis and StatefulSets tell, for when {@link #ensure} fails. Checks and writes nothing. */
+    /** Derives the members from the genesis and StatefulSets when {@link #ensure} fails, without checks or writes. */
     public NetworkMembers known() {
         Optional<Genesis> genesis =
                 cluster.find(ConfigMap.class, names.genesis()).flatMap(this::readIfValid);
@@ -168,7 +166,7 @@ public final class Identities {
                 .toList();
     }
 
-    /** Who has left may have lost its key; any other masternode of the genesis must have it. */
+    /** Every genesis member must have its key, except one that has left the network. */
     private List<MasternodeIdentity> ofGenesis(Genesis genesis) throws IncidentException {
         List<MasternodeIdentity> masternodes = new ArrayList<>();
         for (Member member : genesis.members()) {
@@ -181,13 +179,13 @@ public final class Identities {
         return masternodes;
     }
 
-    /** Whether a masternode is there or wanted; where the genesis admits nobody, only the lost leave. */
+    /** Whether a masternode exists or is desired. If admission is closed, only one declared lost can leave. */
     private boolean hasPlace(Genesis genesis, MasternodeIdentity masternode) {
         return (isFixed(genesis, masternode.tier()) && !network.getSpec().isLost(masternode.name()))
                 || isThereOrWanted(masternode);
     }
 
-    /** Whether no node of this tier can join or leave; those of tier None are not on the chain. */
+    /** Whether no node of this tier can join or leave; nodes of tier None are not registered on the chain. */
     private static boolean isFixed(Genesis genesis, Tier tier) {
         return genesis.admission() == AdmissionRule.CLOSED && tier != Tier.NONE;
     }
@@ -198,7 +196,7 @@ public final class Identities {
                         .isPresent();
     }
 
-    /** The ConfigMap is immutable, but can be replaced. */
+    /** Checks the genesis against the StatefulSets: the ConfigMap is immutable, but can be replaced. */
     private void requireSameChain(Genesis genesis) throws IncidentException {
         String hash = genesis.hash().toHex();
         Optional<String> other =
@@ -303,7 +301,7 @@ public final class Identities {
         }
     }
 
-    /** Pools that left the spec come last. */
+    /** Pools that were removed from the spec sort last. */
     private int poolPosition(MasternodeIdentity masternode) {
         List<String> pools =
                 network.getSpec().masternodes().stream().map(MasternodePool::name).toList();

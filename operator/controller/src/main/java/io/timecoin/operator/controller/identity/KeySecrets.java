@@ -34,7 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The Secrets with the keys of a network's masternodes. */
+/** Creates and verifies the Secrets that hold the masternodes' keys. */
 public final class KeySecrets {
     private static final int TOKEN_BYTES = 32;
 
@@ -59,7 +59,7 @@ public final class KeySecrets {
         this.names = new Names(network.getMetadata().getName());
     }
 
-    /** The keys of all masternodes that the spec asks for; makes those that are not there. */
+    /** Returns the keys of all masternodes in the spec, creating missing ones. */
     List<KeyedMasternode> ensureAll() throws IncidentException {
         List<KeyedMasternode> keyed = new ArrayList<>();
         for (Masternodes.Wanted wanted : Masternodes.of(network.getSpec())) {
@@ -69,11 +69,11 @@ public final class KeySecrets {
     }
 
     /**
-     * The masternodes that joined since the genesis or are about to. Each has one key for good, also when it leaves and comes
-     * again; a new one gets its key here.
+     * Returns the masternodes that joined after the genesis or are about to, creating keys for new ones. A masternode
+     * keeps its key permanently, even if it leaves and rejoins.
      *
-     * @param ofGenesis names of those that the genesis has
-     * @param isAdmitted the tiers of which nodes can be added
+     * @param ofGenesis the names of the genesis members
+     * @param isAdmitted the tiers in which nodes can be added
      */
     List<MasternodeIdentity> sinceGenesis(Set<String> ofGenesis, Predicate<Tier> isAdmitted)
             throws IncidentException {
@@ -109,12 +109,12 @@ public final class KeySecrets {
                 wanted.name(), wanted.pool().name(), wanted.pool().tier(), key);
     }
 
-    /** Whether there is a Secret for the key of a masternode. */
+    /** Whether the masternode's key Secret exists. */
     boolean isKept(MasternodeIdentity masternode) {
         return find(names.keySecret(masternode.name())).isPresent();
     }
 
-    /** Refuses to go on without the key that a masternode has for good, unless the spec gives the masternode up. */
+    /** Raises an incident if a masternode's registered key is missing, unless the spec declares it lost. */
     void require(MasternodeIdentity masternode) throws IncidentException {
         if (network.getSpec().isLost(masternode.name())) {
             return;
@@ -150,7 +150,7 @@ public final class KeySecrets {
                 Ownership.ofIdentity(network));
     }
 
-    /** Derived from the private key, which is what the node loads: the entry beside it may be left over from another key. */
+    /** Derives the public key from the private key, which the node loads; the public key entry may be stale. */
     private Optional<PublicKey> heldIn(Secret secret) {
         try {
             PublicKey key = derived.find(secret).orElseGet(() -> KeySecret.key(secret).publicKey());
@@ -161,7 +161,7 @@ public final class KeySecrets {
         }
     }
 
-    /** A key is registered for good: the Secret of a pool that says otherwise would be passed over in silence. */
+    /** A registered key cannot change, so a pool's new key source is rejected instead of silently ignored. */
     private void requireSameSource(MasternodeIdentity masternode, Secret secret)
             throws IncidentException {
         Optional<MasternodePool> pool =
@@ -227,7 +227,7 @@ public final class KeySecrets {
         }
     }
 
-    /** What informers hold may be a moment old, so absence is asked of the API server. */
+    /** Confirms a cache miss with the API server, because the informer may lag. */
     private Optional<Secret> find(String name) {
         Optional<Secret> known = cluster.find(Secret.class, name);
         return known.isPresent() ? known : applier.read(named(name));

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Who a network is. Masternodes are in the order of the pools in the spec, and of their numbers within a pool.
+ * Holds a network's genesis and masternodes. Masternodes are ordered by their pool's position in the spec, then by
+ * ordinal.
  *
- * @param genesis nothing while no node has told that of a chain which was joined
- * @param chain hash of the first block, in hexadecimal digits
- * @param masternodes those that the spec asks for or that are still there
- * @param former those that are neither, and whose key is kept: the chain may count one all the same
+ * @param genesis empty for a joined chain until a node has supplied it
+ * @param chain the genesis hash in hex
+ * @param masternodes those that are in the spec or still exist
+ * @param former removed masternodes whose keys are retained; they may still be registered on the chain
  */
 public record NetworkMembers(
         Optional<Genesis> genesis,

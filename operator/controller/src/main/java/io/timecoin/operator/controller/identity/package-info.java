@@ -1,4 +1,4 @@
-/** Who the masternodes of a network are: their keys, and the genesis that names them. Made once, guarded ever after. */
+/** A network's identity: the masternodes' keys and the genesis, created once and verified on every reconcile. */
 @NullMarked
 package io.timecoin.operator.controller.identity;
 

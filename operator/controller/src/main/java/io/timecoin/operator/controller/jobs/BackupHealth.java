@@ -14,16 +14,16 @@ import java.time.ZonedDateTime;
 import java.util.Optional;
 
 /**
- * How the scheduled backups of a network are doing.
+ * Describes the health of a network's scheduled backups.
  *
  * @param finding the condition {@code BackedUp}
  * @param lastSuccess when the newest backup was completed
  */
 public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
-    /** Reason of the condition where the last Job made no backup. */
+    /** Condition reason if the last Job failed. */
     public static final String FAILED = "BackupFailed";
 
-    /** Reason of the condition where a backup is late: its Job hangs, or was never created. */
+    /** Condition reason if a backup is late: its Job hangs, or was never created. */
     public static final String OVERDUE = "BackupOverdue";
 
     static final String CONDITION = "BackedUp";
@@ -31,7 +31,7 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
     /** How long after its scheduled time a backup may complete. A Job fetches only new blocks, which takes minutes. */
     static final Duration GRACE = Duration.ofHours(1);
 
-    /** The schedules of a CronJob, but for {@code @every}. */
+    /** Parses CronJob schedules, except {@code @every}. */
     private static final CronParser CRON =
             new CronParser(
                     CronDefinitionBuilder.defineCron()
@@ -57,7 +57,7 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
                             .withSupportedNicknameAnnually()
                             .instance());
 
-    /** Before there is a CronJob. */
+    /** Returns the health before the first backup. */
     static BackupHealth noneYet() {
         return new BackupHealth(
                 new Finding(
@@ -69,7 +69,7 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
     }
 
     /**
-     * Judges by the status of the CronJob.
+     * Evaluates the status of the CronJob.
      *
      * @param failedBefore whether the stored condition reports a failed Job, which holds while the next one runs
      */
@@ -116,7 +116,7 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
                 .orElseGet(BackupHealth::noneYet);
     }
 
-    /** The first scheduled time after another; empty for a schedule that only Kubernetes can read. */
+    /** Returns the next scheduled time; empty for a schedule that only Kubernetes can parse. */
     private static Optional<Instant> next(String schedule, Instant after) {
         try {
             return ExecutionTime.forCron(CRON.parse(schedule.replace('?', '*')))
@@ -127,7 +127,6 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
         }
     }
 
-    /** The same with another condition. */
     BackupHealth with(Finding other) {
         return new BackupHealth(other, lastSuccess);
     }

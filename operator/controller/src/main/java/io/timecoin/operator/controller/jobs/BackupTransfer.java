@@ -23,9 +23,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Copies a directory between the Pods of a restore. The client sends a token; the server answers with the number of files, then
- * name, size and content of each. The data is a public chain that {@code time-node restore} verifies, so the token only turns
- * away peers that dial the port.
+ * Copies a directory between the Pods of a restore. The client sends a token; the server responds with the number of
+ * files, then name, size and content of each. The data is a public chain that {@code time-node restore} verifies, so
+ * the token only rejects peers that dial the port.
  */
 public final class BackupTransfer {
     /** Command with the arguments directory, port and token. */
@@ -42,9 +42,9 @@ public final class BackupTransfer {
     private BackupTransfer() {}
 
     /**
-     * Runs one of the two commands; the server runs until the process ends.
+     * Runs one of the two commands; the server runs until the process exits.
      *
-     * @throws IllegalArgumentException if the arguments are no such command
+     * @throws IllegalArgumentException if the arguments match neither command
      */
     public static void run(List<String> arguments) throws IOException {
         if (arguments.size() == 4 && arguments.getFirst().equals(SERVE)) {
@@ -63,7 +63,7 @@ public final class BackupTransfer {
         }
     }
 
-    /** Serves clients side by side until the socket is closed, which ends it with an exception. */
+    /** Serves clients concurrently until the socket is closed, which throws an exception. */
     static void serve(ServerSocket server, Path directory, String token) throws IOException {
         List<Path> files = filesIn(directory);
         while (!server.isClosed()) {
@@ -72,7 +72,7 @@ public final class BackupTransfer {
         }
     }
 
-    /** Without {@code lost+found}, which only root may read. */
+    /** Lists the files, skipping {@code lost+found}, which only root may read. */
     private static List<Path> filesIn(Path directory) throws IOException {
         List<Path> files = new ArrayList<>();
         try (Stream<Path> entries = Files.list(directory)) {

@@ -30,18 +30,18 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Jobs that run a command of {@code time-node} as a masternode would run: with its image, settings and place. */
+/** Builds Jobs that run a {@code time-node} command with a masternode's image, settings and placement. */
 final class NodeJobs {
-    /** Name of the volume with backups, in a Pod. */
+    /** Name of the backup volume in a Pod. */
     static final String BACKUPS = "backups";
 
-    /** In the place of a masternode's name, for Pods that work for none. */
+    /** Placeholder masternode name for Pods that belong to no masternode. */
     private static final String NO_MASTERNODE = "backup";
 
-    /** One that hangs must not keep the next ones away; what it has fetched until then stays. */
+    /** Deadline of a backup Job, so that a hung one cannot block the next; blocks already fetched are kept. */
     private static final Duration BACKUP_LIMIT = Duration.ofHours(6);
 
-    /** Digits of a UID that tell networks of one name apart. */
+    /** Length of the UID prefix that distinguishes networks of the same name. */
     private static final int UID_DIGITS = 8;
 
     /** Labels that mark the Pod of a masternode. */
@@ -57,9 +57,9 @@ final class NodeJobs {
     private NodeJobs() {}
 
     /**
-     * The Job that works with the key and on the volume of a masternode.
+     * Builds a Job that runs with a masternode's key and volume.
      *
-     * @param text of the request, by which the Job is known again
+     * @param text the request, stored in an annotation to identify the Job
      */
     static Job repair(TimeNetwork network, String text, RepairRequest request, StatefulSet set) {
         Names names = new Names(network.getMetadata().getName());
@@ -82,8 +82,8 @@ final class NodeJobs {
     }
 
     /**
-     * The CronJob that fetches the chain as a peer does, without a key or a volume of a masternode. A network that is made anew
-     * has a folder of its own: it neither builds on what its predecessor fetched nor deletes those backups.
+     * Builds the CronJob that fetches the chain as a peer, without a masternode's key or volume. A recreated network
+     * gets its own folder, so it neither extends nor deletes its predecessor's backups.
      */
     static CronJob backups(TimeNetwork network, BackupSpec spec, PodTemplateSpec pool) {
         String folder =
@@ -123,7 +123,7 @@ final class NodeJobs {
                 .build();
     }
 
-    /** No more of that CronJob than finds it. */
+    /** Returns the CronJob with metadata only, for lookups. */
     static CronJob namedBackups(TimeNetwork network) {
         String name = network.getMetadata().getName();
         return new CronJobBuilder()
@@ -132,7 +132,7 @@ final class NodeJobs {
                 .build();
     }
 
-    /** How far a Job is. */
+    /** Returns whether a Job is running, has succeeded or has failed. */
     static RepairStep step(Job job) {
         if (isSo(job, "Complete")) {
             return RepairStep.SUCCEEDED;
@@ -147,7 +147,7 @@ final class NodeJobs {
                                 one.getType().equals(condition) && one.getStatus().equals("True"));
     }
 
-    /** The termination message of the container that made a Job fail. */
+    /** Returns the termination message of a Job's failed container. */
     static Optional<String> failure(List<Pod> pods) {
         return pods.stream()
                 .map(Pod::getStatus)
@@ -162,7 +162,7 @@ final class NodeJobs {
                 .findFirst();
     }
 
-    /** The pool's own labels, without those of the network: no Service is to route to the Pod, and no budget counts it. */
+    /** Keeps the pool's custom labels but drops the network's, so that no Service or budget selects the Pod. */
     private static Map<String, String> labels(PodTemplateSpec masternode, RepairRequest request) {
         Map<String, String> labels = new TreeMap<>(masternode.getMetadata().getLabels());
         labels.keySet().removeAll(OF_MASTERNODES);
@@ -220,7 +220,7 @@ final class NodeJobs {
                 .build();
     }
 
-    /** Containers of a pool that work on these volumes go with them. */
+    /** Removes the volumes, their mounts, and the init containers that mount them. */
     private static void removeVolumes(PodSpec pod, Set<String> names) {
         Predicate<VolumeMount> isGone = mount -> names.contains(mount.getName());
         pod.getVolumes().removeIf(volume -> names.contains(volume.getName()));

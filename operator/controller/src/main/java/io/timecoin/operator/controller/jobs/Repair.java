@@ -19,8 +19,8 @@ import io.timecoin.operator.rollout.pass.Hibernation;
 import java.util.Optional;
 
 /**
- * Work on the data of a masternode that sleeps, as the annotation {@link Labels#REPAIR} of its network asks for it: one Job
- * at a time. It stays with its log until the annotation is another or gone; who deletes it has it run again.
+ * Runs the Job that the annotation {@link Labels#REPAIR} requests on a hibernated masternode's data, one at a time. The
+ * Job and its log remain until the annotation is changed or removed; deleting the Job reruns it.
  */
 public final class Repair {
     private final TimeNetwork network;
@@ -36,10 +36,10 @@ public final class Repair {
     }
 
     /**
-     * Begins what can begin, and tells how far it is.
+     * Starts the requested Job when possible, and returns its status.
      *
-     * @param before as it was stored
-     * @param decided says who sleeps
+     * @param before the stored status
+     * @param decided the status that says which masternodes are hibernated
      */
     public Optional<RepairStatus> follow(TimeNetworkStatus before, TimeNetworkStatus decided)
             throws IncidentException {
@@ -68,7 +68,7 @@ public final class Repair {
                         .build());
     }
 
-    /** Work that was begun is never broken off: half of it may be worse than none. */
+    /** Deletes an outdated Job, but never a running one: a partial repair may be worse than none. */
     private Optional<RepairStatus> replace(Job job, Optional<String> asked) {
         String request = Labels.findAnnotation(job, Labels.REPAIR).orElse("");
         RepairStatus last = status(request, job);
@@ -127,7 +127,7 @@ public final class Repair {
         return "see kubectl logs job/%s".formatted(names.repairJob());
     }
 
-    /** Whether a status tells of work on the data of a masternode, which must not start meanwhile. */
+    /** Whether a repair Job is running on the masternode's data; the masternode must not start meanwhile. */
     public static boolean isAtWork(Optional<RepairStatus> repair, String masternode) {
         return repair.filter(known -> known.step() == RepairStep.RUNNING)
                 .flatMap(known -> RepairRequest.parse(known.request()))

@@ -6,16 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What people ask for with the annotation, such as {@code gold-0 verify}.
+ * Represents a parsed repair annotation, such as {@code gold-0 verify}.
  *
- * @param command of {@code time-node}, with what it takes
- * @param backups claim of a volume for backups, which stands at {@link #BACKUPS}
+ * @param command the {@code time-node} command and its arguments
+ * @param backups the claim of the backup volume, mounted at {@link #BACKUPS}
  */
 record RepairRequest(String masternode, List<String> command, Optional<String> backups) {
     /** Where the volume with backups is mounted. */
     static final String BACKUPS = "/var/backups/time";
 
-    /** What to write; for people. */
+    /** The usage message for an invalid request. */
     static final String FORM =
             "write MASTERNODE verify, rebuild or resync, or MASTERNODE backup or restore CLAIM/FOLDER";
 
@@ -27,7 +27,7 @@ record RepairRequest(String masternode, List<String> command, Optional<String> b
         command = List.copyOf(command);
     }
 
-    /** The request of a text that is one. */
+    /** Parses a request; empty if the text is invalid. */
     static Optional<RepairRequest> parse(String text) {
         Matcher plain = PLAIN.matcher(text.strip());
         if (plain.matches()) {

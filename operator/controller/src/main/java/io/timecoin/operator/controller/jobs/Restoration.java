@@ -23,17 +23,18 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Starts a network from a backup: one Job per masternode fills its volume. No masternode starts before all have the backup,
- * since a quorum of empty ones would begin the chain a second time.
+ * Starts a network from a backup: one Job per masternode fills its volume. No masternode starts before all have the
+ * backup, since a quorum of empty ones would restart the chain from the genesis.
  *
- * <p>The Jobs run side by side, so that the scheduler spreads them, and with them the volumes. A backup claim that only one
- * host can mount would pull them all to that host. Then only the first Job mounts it, and serves the data to the others.
+ * <p>The Jobs run concurrently, so that the scheduler spreads them, and with them the volumes. A backup claim that only
+ * one host can mount would pull them all to that host. Then only the first Job mounts it, and serves the data to the
+ * others.
  */
 public record Restoration(TimeNetwork network, RestoreSpec spec, Applier applier) {
     /** Access modes with which Pods on any host can mount a claim. */
     private static final Set<String> SHARED = Set.of("ReadWriteMany", "ReadOnlyMany");
 
-    /** That of a network which asks for one and has never run. */
+    /** Returns the restore of a network that has {@code spec.restore} and has never run. */
     public static Optional<Restoration> of(
             TimeNetwork network, ClusterView cluster, Applier applier) {
         boolean hasRun =
@@ -44,7 +45,7 @@ public record Restoration(TimeNetwork network, RestoreSpec spec, Applier applier
                 .map(spec -> new Restoration(network, spec, applier));
     }
 
-    /** Before a new genesis is made, which no backup would fit. */
+    /** Requires the original genesis. Must run before a new one is generated, which no backup would match. */
     public void requireGenesis() throws IncidentException {
         ConfigMap genesis = ConfigMaps.genesis(network, "");
         if (network.getSpec().chain().join() == null && applier.read(genesis).isEmpty()) {
@@ -55,11 +56,11 @@ public record Restoration(TimeNetwork network, RestoreSpec spec, Applier applier
     }
 
     /**
-     * Takes the next step. Nothing is restored where a volume was there before: it may know more than the backup.
+     * Advances the restore. It is skipped if a volume already existed, which may be newer than the backup.
      *
-     * @param sets of all masternodes, as they will be
+     * @param sets the planned StatefulSets of all masternodes
      * @param image the operator's own, which transfers data between Pods; without it every Job mounts the backup claim
-     * @return what is in progress, for people; nothing once the masternodes may start
+     * @return a progress message; empty once the masternodes may start
      */
     public Optional<String> follow(List<StatefulSet> sets, Optional<String> image)
             throws IncidentException {
@@ -106,7 +107,7 @@ public record Restoration(TimeNetwork network, RestoreSpec spec, Applier applier
                                         .formatted(spec.claimName())));
     }
 
-    /** The first counts as restored last, so it stays the source until the others are done. */
+    /** The first masternode is marked restored last, so it stays the source until the others are done. */
     private void restoreThroughFirst(List<StatefulSet> left, String image)
             throws IncidentException {
         StatefulSet first = left.getFirst();
@@ -169,7 +170,7 @@ public record Restoration(TimeNetwork network, RestoreSpec spec, Applier applier
         return new RestoreJobs(network, spec);
     }
 
-    /** As the StatefulSet would make it, which then takes it for its own. */
+    /** Builds the claim as the StatefulSet would, so that the StatefulSet later uses it. */
     private PersistentVolumeClaim claim(StatefulSet set) {
         return set.getSpec()
                 .getVolumeClaimTemplates()

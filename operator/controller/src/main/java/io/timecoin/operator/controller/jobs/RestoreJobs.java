@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The Jobs that fill the volumes of a network from a backup. A volume is provisioned where its first Pod runs, so these Pods
- * have the labels and spread constraints of their masternodes.
+ * Builds the Jobs that fill a network's volumes from a backup. A volume is provisioned where its first Pod runs, so
+ * these Pods have the labels and spread constraints of their masternodes.
  */
 record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
     /** Restores from the backup claim. */
@@ -100,7 +100,7 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
         return job;
     }
 
-    /** @param origin where the backup comes from; part of the text by which an outdated Job is recognized */
+    /** Builds a restore Job. {@code origin} names the backup's source in the annotation that reveals outdated Jobs. */
     private Job job(StatefulSet set, String folder, String origin) {
         String masternode = Labels.find(set, Labels.MASTERNODE).orElseThrow();
         List<String> command =
@@ -118,7 +118,7 @@ record RestoreJobs(TimeNetwork network, RestoreSpec spec) {
         PodTemplateSpec ofMasternode = set.getSpec().getTemplate();
         PodTemplateSpec template = job.getSpec().getTemplate();
         Map<String, String> labels = new TreeMap<>(ofMasternode.getMetadata().getLabels());
-        // The operator must not take the Pod for a masternode.
+        // The operator must not mistake the Pod for a masternode.
         labels.remove(Labels.MANAGED_BY);
         template.getMetadata().setLabels(labels);
         template.getSpec()

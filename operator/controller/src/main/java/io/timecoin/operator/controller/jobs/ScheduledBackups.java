@@ -14,16 +14,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Keeps the CronJob of {@code spec.backup}. What goes wrong with it is reported, and holds up no masternode.
+ * Reconciles the CronJob of {@code spec.backup}. Its failures are reported and never block the masternodes.
  *
- * @param before the status as it was stored
+ * @param before the stored status
  */
 public record ScheduledBackups(
         TimeNetwork network, Applier applier, TimeNetworkStatus before, Instant now) {
     /**
-     * Creates, repairs or deletes the CronJob; reports on backups where the spec asks for them.
+     * Creates, repairs or deletes the CronJob; returns the backups' health if the spec enables them.
      *
-     * @param stable what the masternodes run with every gate passed: no backup is left to an image on trial
+     * @param stable the last revision that passed every gate; backups never use an unverified image
      */
     public Optional<BackupHealth> follow(Optional<RevisionContent> stable) {
         BackupSpec spec = network.getSpec().backup();

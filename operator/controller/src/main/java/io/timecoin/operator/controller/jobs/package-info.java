@@ -1,4 +1,4 @@
-/** Jobs that work on the data of a chain: repairs, backups, and the beginning with one. */
+/** Jobs that work on chain data: repairs, scheduled backups and restores. */
 @NullMarked
 package io.timecoin.operator.controller.jobs;
 

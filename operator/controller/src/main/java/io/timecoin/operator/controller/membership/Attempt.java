@@ -6,16 +6,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The last step towards a masternode's joining or leaving.
+ * Records the last attempt to register or deregister a masternode.
  *
- * @param obstacle what it ran into, if anything
- * @param at when that was found out
+ * @param obstacle what blocked it, if anything
+ * @param at when it was attempted
  */
 public record Attempt(Optional<Obstacle> obstacle, Instant at) {
-    /** Coins come when a person sends them; each look asks a node, and takes a Lease and gives it back. */
+    /** Retry delay while funds are missing. Funding is manual, and each attempt costs an RPC call and a Lease. */
     private static final Duration UNTIL_COINS_COME = Duration.ofSeconds(15);
 
-    /** Whether it lacked coins so lately that to try again is not worth the cost. */
+    /** Whether the attempt lacked funds too recently to retry. */
     boolean awaitsCoins(Instant now) {
         return obstacle.filter(Obstacle::lacksCoins).isPresent()
                 && now.isBefore(at.plus(UNTIL_COINS_COME));

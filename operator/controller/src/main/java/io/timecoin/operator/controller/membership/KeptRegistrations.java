@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The transactions by which masternodes join and leave, each as an annotation of the masternode's key Secret: it lives as long
- * as the key that signed it. They are read from the API server itself, for one that an informer has not seen yet would be
- * signed again; and of two operators that keep one at a time, one is refused.
+ * Stores each masternode's (de)registration transaction as an annotation of its key Secret, so it lives as long as the
+ * signing key. Reads bypass the informer, since a missed transaction would be signed again. Writes use optimistic
+ * locking, so one of two concurrent operators fails.
  */
 final class KeptRegistrations implements SentRegistrations {
     private final Applier applier;

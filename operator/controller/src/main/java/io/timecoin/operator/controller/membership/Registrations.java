@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Has the chain count masternodes, or count them no more, with the coins of the network's funding Secret. Each call
- * takes one step and waits for no block: the rollout core asks again until the chain has followed.
+ * Registers and deregisters masternodes, paying with the network's funding key. Each call takes one step and does not
+ * wait for a block: the rollout core repeats the action until the chain reflects it.
  */
 public final class Registrations {
     private final TimeNetwork network;
@@ -44,9 +44,7 @@ public final class Registrations {
     private final VersionCache<Attempt> attempts;
     private final FundingLeases leases;
 
-    /**
-     * @param attempts the last step for a masternode, by its key Secret; forgotten, the next one finds out anew
-     */
+    /** Takes {@code attempts}, a cache of the last attempt per key Secret; losing it only causes an earlier retry. */
     public Registrations(
             TimeNetwork network,
             NetworkMembers identity,
@@ -64,13 +62,13 @@ public final class Registrations {
         this.leases = leases;
     }
 
-    /** What is asked of the chain. */
+    /** A registration or deregistration. */
     @FunctionalInterface
     private interface Step {
         Optional<Obstacle> take(Registrar registrar, MasternodeKey key) throws InterruptedException;
     }
 
-    /** Who can join and leave, and what keeps them from it. */
+    /** Returns the masternodes' node IDs, what blocks each from joining or leaving, and whether admission is open. */
     public Enrolment enrolment() {
         Map<String, String> nodeIds = new LinkedHashMap<>();
         Map<String, Obstacle> known = new LinkedHashMap<>();
@@ -91,7 +89,7 @@ public final class Registrations {
                                 .isPresent());
     }
 
-    /** Goes on with registering a masternode that the spec asks for. */
+    /** Advances the registration of a masternode that is in the spec. */
     public void register(String masternode, Optional<NodeAccess> node, InstantSource clock) {
         Masternodes.Wanted wanted =
                 Masternodes.of(network.getSpec()).stream()
@@ -101,7 +99,7 @@ public final class Registrations {
         take(masternode, node, clock, (registrar, key) -> registrar.register(wanted, key));
     }
 
-    /** Goes on with deregistering a masternode. */
+    /** Advances the deregistration of a masternode. */
     public void deregister(String masternode, Optional<NodeAccess> node, InstantSource clock) {
         take(masternode, node, clock, (registrar, key) -> registrar.deregister(masternode, key));
     }

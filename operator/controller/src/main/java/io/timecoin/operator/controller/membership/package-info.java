@@ -1,4 +1,4 @@
-/** Masternodes that join and leave: what is asked of the chain for them, and the coins that pay for it. */
+/** Registers and deregisters masternodes on the chain, paying with the funding key. */
 @NullMarked
 package io.timecoin.operator.controller.membership;
 

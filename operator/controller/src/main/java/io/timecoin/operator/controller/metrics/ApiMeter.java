@@ -10,9 +10,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 
-/** Counts what the operator asks of the API server: an operator with nothing to do writes nothing. */
+/** Counts the operator's requests to the API server. An idle operator should show no writes. */
 public final class ApiMeter implements Interceptor {
-    /** Meter of requests; its labels are the HTTP method, the resource and the status of the answer. */
+    /** Name of the request counter; its labels are the HTTP method, the resource and the response status. */
     public static final String REQUESTS = "time.operator.api.requests";
 
     private static final String NO_ANSWER = "none";
@@ -47,8 +47,8 @@ public final class ApiMeter implements Interceptor {
     }
 
     /**
-     * The resource that a path is about, with its subresource, and without the names of objects: of {@code
-     * /apis/apps/v1/namespaces/a/statefulsets/b/status} that is {@code statefulsets/status}.
+     * Returns a path's resource and subresource without object names: {@code
+     * /apis/apps/v1/namespaces/a/statefulsets/b/status} yields {@code statefulsets/status}.
      */
     static String resource(String path) {
         List<String> parts = List.of(path.substring(1).split("/"));

@@ -17,7 +17,7 @@ final class ConditionMetrics {
         this.registry = registry;
     }
 
-    /** Replaces the series of a network by one for each of these conditions. */
+    /** Replaces a network's series with one per condition. */
     void show(Tags network, List<Condition> conditions) {
         gauges.computeIfAbsent(
                         network,
@@ -31,7 +31,7 @@ final class ConditionMetrics {
                         conditions.stream().<MultiGauge.Row<?>>map(ConditionMetrics::row).toList());
     }
 
-    /** The network is gone. */
+    /** Removes the series of a deleted network. */
     void forget(Tags network) {
         show(network, List.of());
         gauges.remove(network);

@@ -29,11 +29,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 
 /**
- * Counts what the operator decides and shows what it saw, labelled by namespace and network. One registry for the life of
- * the process; what is shown of a network ends with it.
+ * Exports the operator's decisions and observations, labelled by namespace and network. The registry lives as long as
+ * the process; a network's series are removed when it is deleted.
  */
 public final class OperatorMetrics {
-    /** Timer of passes; its label tells whether the pass succeeded. */
+    /** Name of the reconcile timer; its label is the outcome. */
     public static final String PASSES = "time.operator.passes";
 
     private static final String LAST_BACKUP = "time.operator.backup.last.success.timestamp.seconds";
@@ -48,7 +48,7 @@ public final class OperatorMetrics {
         this.conditions = new ConditionMetrics(registry);
     }
 
-    /** A pass ended. */
+    /** Records the duration and outcome of a reconcile. */
     void passed(Timer.Sample pass, boolean succeeded) {
         pass.stop(
                 Timer.builder(PASSES)
@@ -61,7 +61,7 @@ public final class OperatorMetrics {
         return Timer.start(registry);
     }
 
-    /** Counts what a pass brought, once its status is stored. */
+    /** Records a decision, once its status is stored. */
     public void record(
             TimeNetwork network, TimeNetworkStatus previous, Decision decision, Instant now) {
         Tags tags = tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
@@ -76,7 +76,7 @@ public final class OperatorMetrics {
         timeWave(previous, decision, tags, now);
     }
 
-    /** Shows the latest status of a network, whether or not it can be stored. */
+    /** Exports the latest status of a network, whether or not it can be stored. */
     public void show(TimeNetwork network, TimeNetworkStatus status) {
         Tags tags = tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
         conditions.show(tags, status.conditions());
@@ -85,7 +85,7 @@ public final class OperatorMetrics {
         }
     }
 
-    /** Shows when the newest backup of a network was completed; without one the metric is absent. */
+    /** Exports when the newest backup of a network was completed; without one the metric is absent. */
     public void showLastBackup(TimeNetwork network, Optional<Instant> completed) {
         Tags tags = tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
         if (completed.isPresent()) {
@@ -101,7 +101,7 @@ public final class OperatorMetrics {
         }
     }
 
-    /** Shows nothing more of a network that is gone. */
+    /** Removes all series of a deleted network. */
     public void forget(String namespace, String name) {
         Tags tags = tags(namespace, name);
         shown.remove(tags);
@@ -186,7 +186,7 @@ public final class OperatorMetrics {
                 .register(registry);
     }
 
-    /** Nobody is to miss those that sleep. */
+    /** Excludes hibernated masternodes, so that alerts do not report them as missing. */
     private int desired(Tags tags) {
         return Optional.ofNullable(shown.get(tags))
                 .filter(status -> !Hibernation.isAsleep(status))

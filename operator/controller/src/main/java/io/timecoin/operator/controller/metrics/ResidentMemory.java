@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The memory of the process as the system counts it, under the name that Prometheus clients give it. */
+/** Exports the process's resident memory under the standard Prometheus name. */
 public final class ResidentMemory {
     /** The line VmRSS holds the resident memory in KiB (proc(5)). Only Linux has the file. */
     private static final Path STATUS = Path.of("/proc/self/status");
@@ -16,7 +16,7 @@ public final class ResidentMemory {
 
     private ResidentMemory() {}
 
-    /** Adds the meter to a registry, where the system tells it. */
+    /** Registers the gauge, if the system has {@code /proc}. */
     public static void register(MeterRegistry registry) {
         if (Files.isReadable(STATUS)) {
             Gauge.builder("process.resident.memory", ResidentMemory::bytes)

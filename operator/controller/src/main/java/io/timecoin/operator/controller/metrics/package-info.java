@@ -1,4 +1,4 @@
-/** What the operator counts and measures. */
+/** The operator's Prometheus metrics. */
 @NullMarked
 package io.timecoin.operator.controller.metrics;
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the informers hold of one network. It may be a moment old: absence here proves nothing. */
+/** Holds a snapshot of one network's objects from the informer caches. It may lag, so a miss does not prove absence. */
 public final class ClusterView {
     /** The kinds that are watched. */
     public static final List<Class<? extends HasMetadata>> KINDS =
@@ -40,8 +40,8 @@ public final class ClusterView {
             new LinkedHashMap<>();
 
     /**
-     * The view of one pass. The objects come from the informers themselves: the SDK's way to those of a network leads through
-     * sets, and so hashes all that every Pod says.
+     * Takes the snapshot for one reconcile. It lists the informers directly, because the SDK returns secondary
+     * resources as sets, which hashes every Pod in full.
      */
     public ClusterView(TimeNetwork network, Context<StoredNetwork> context) {
         for (Class<? extends HasMetadata> kind : KINDS) {
@@ -76,7 +76,7 @@ public final class ClusterView {
         return Optional.ofNullable(ofKind(desired.getClass()).get(desired.getMetadata().getName()));
     }
 
-    /** All objects of a kind, by name. */
+    /** All objects of a kind, sorted by name. */
     public <T extends HasMetadata> List<T> all(Class<T> kind) {
         return ofKind(kind).values().stream().map(kind::cast).toList();
     }

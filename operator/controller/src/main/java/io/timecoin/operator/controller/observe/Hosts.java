@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Failure domains and outer addresses of hosts. Hosts do not move, so each is asked for once in a while only. An operator that was
- * installed for one namespace may not read hosts: then waves are planned without domains.
+ * Caches the zones and external addresses of hosts (Kubernetes Nodes), which rarely change. A namespace-scoped operator
+ * may not read Nodes; waves are then planned without failure domains.
  */
 public final class Hosts {
     static final String ZONE = "topology.kubernetes.io/zone";
 
-    /** By then a host of the same name may be another machine. */
+    /** Cache lifetime: a host may be replaced by another machine of the same name. */
     private static final Duration LIFETIME = Duration.ofMinutes(10);
 
     private final KubernetesClient client;
@@ -34,12 +34,12 @@ public final class Hosts {
         this.clock = clock;
     }
 
-    /** The zone of a host, where it has one and may be read. */
+    /** Returns a host's zone; empty if it has none or may not be read. */
     Optional<String> zone(String host) {
         return find(host).flatMap(found -> Labels.find(found, ZONE));
     }
 
-    /** Where a host is reached from outside its network, if it says so and may be read. */
+    /** Returns a host's ExternalIP; empty if it has none or may not be read. */
     Optional<String> externalAddress(String host) {
         return find(host).map(Node::getStatus).stream()
                 .flatMap(status -> status.getAddresses().stream())

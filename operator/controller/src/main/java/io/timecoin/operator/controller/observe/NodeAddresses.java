@@ -4,13 +4,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.util.Optional;
 
-/** Where the RPC port of a Pod's node is asked. */
+/** Resolves the RPC address of a node's Pod. */
 @FunctionalInterface
 public interface NodeAddresses {
     /** The address of a Pod, once it has one. */
     Optional<URI> of(Pod pod, int rpcPort);
 
-    /** Pods by their own address, as inside the cluster. */
+    /** Resolves to the Pod IP, for use inside the cluster. */
     static NodeAddresses ofPods() {
         return (pod, rpcPort) ->
                 Optional.ofNullable(pod.getStatus())

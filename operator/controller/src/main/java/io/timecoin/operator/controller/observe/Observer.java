@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Looks at the masternodes of a network: Kubernetes from the informers, the nodes by asking all of them side by side. */
+/** Observes a network's masternodes: reads their objects from the informers and polls the nodes concurrently. */
 public final class Observer implements AutoCloseable {
     private final NodeClient nodes;
     private final NodeAddresses addresses;
@@ -50,10 +50,10 @@ public final class Observer implements AutoCloseable {
     }
 
     /**
-     * Looks at all masternodes; takes no longer than one that does not answer.
+     * Observes all masternodes; takes no longer than the timeout of one unresponsive node.
      *
-     * @param enrolment what is known of those that join and leave
-     * @param alike by name, the revisions that run alike there
+     * @param enrolment the state of registrations and deregistrations
+     * @param alike by masternode name, the revisions that are equivalent to its own
      */
     public Observed observe(
             TimeNetwork network,
@@ -126,7 +126,7 @@ public final class Observer implements AutoCloseable {
                 : new Health.Unreachable("the Pod has no address yet");
     }
 
-    /** How to call the first node that is ready, by the names of Pods; faucets and loads begin with that one too. */
+    /** Returns access to the first ready node in Pod name order, which faucets and load generators also try first. */
     public Optional<NodeAccess> firstReady(TimeNetwork network, ClusterView cluster) {
         return cluster.all(Pod.class).stream()
                 .filter(pod -> new PodFacts(pod).isReady())
@@ -134,12 +134,11 @@ public final class Observer implements AutoCloseable {
                 .findFirst();
     }
 
-    /** What is known of the hosts of Pods. */
     public Hosts hosts() {
         return hosts;
     }
 
-    /** How to call all nodes that run, ready or not. */
+    /** Returns access to all running nodes, ready or not. */
     public List<NodeAccess> running(TimeNetwork network, ClusterView cluster) {
         return cluster.all(Pod.class).stream()
                 .filter(pod -> new PodFacts(pod).isRunning())
@@ -156,7 +155,7 @@ public final class Observer implements AutoCloseable {
         return rpc(network, pod).map(uri -> new NodeAccess(uri, token));
     }
 
-    /** Where a Pod's node answers, once the Pod has an address. */
+    /** Returns a Pod's RPC URI, once the Pod has an address. */
     public Optional<URI> rpc(TimeNetwork network, Pod pod) {
         return addresses.of(pod, Ports.of(network.getSpec().chain().network()).rpc());
     }

@@ -15,9 +15,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where masternodes are reached through Services of their own. */
+/** Resolves the external addresses that masternodes advertise, from their per-masternode Services. */
 public record OuterAddresses(Names names, ClusterView cluster, Hosts hosts) {
-    /** Those that have an address by now. */
+    /** Returns an entry for each masternode that has an address yet. */
     public List<PeerList.Entry> of(List<MasternodeIdentity> masternodes) {
         List<PeerList.Entry> entries = new ArrayList<>();
         for (MasternodeIdentity one : masternodes) {
@@ -41,7 +41,7 @@ public record OuterAddresses(Names names, ClusterView cluster, Hosts hosts) {
         };
     }
 
-    /** A name before an address: it outlives the addresses behind it. */
+    /** Prefers the load balancer's host name, which outlives its IP addresses. */
     private static Optional<String> balancer(Service service) {
         return Optional.ofNullable(service.getStatus()).map(ServiceStatus::getLoadBalancer).stream()
                 .flatMap(balancer -> balancer.getIngress().stream())
@@ -50,7 +50,7 @@ public record OuterAddresses(Names names, ClusterView cluster, Hosts hosts) {
                 .findFirst();
     }
 
-    /** A port that keeps the addresses of its callers answers on the Pod's own host alone. */
+    /** With {@code externalTrafficPolicy: Local}, a NodePort is reachable only on the Pod's own host. */
     private Optional<String> host(String masternode) {
         Optional<Pod> pod = cluster.find(Pod.class, names.pod(masternode));
         return pod.map(PodFacts::new)

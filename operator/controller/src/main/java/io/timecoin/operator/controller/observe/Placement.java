@@ -27,7 +27,7 @@ public record Placement(List<Optional<Site>> sites) {
     /** Where a Pod runs; the zone is unknown where hosts have none or may not be read. */
     record Site(String host, Optional<String> zone) {}
 
-    /** The placement of a network's masternodes that are awake and vote. */
+    /** Returns the placement of a network's voters that are not hibernated. */
     public static Placement of(Names names, ClusterView cluster, Hosts hosts, ChainStatus chain) {
         return new Placement(
                 cluster.all(StatefulSet.class).stream()
@@ -56,7 +56,7 @@ public record Placement(List<Optional<Site>> sites) {
                         .anyMatch(one -> one.here() && masternode.equals(one.name()));
     }
 
-    /** The condition; none while no masternode should run. */
+    /** Returns the condition; empty while no masternode should run. */
     public Optional<Finding> judge(Quorum quorum) {
         if (sites.isEmpty()) {
             return Optional.empty();

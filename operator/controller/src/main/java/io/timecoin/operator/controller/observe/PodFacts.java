@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a Pod says of itself, in the words of the rollout core. */
+/** Translates a Pod's status into the types of the rollout core. */
 record PodFacts(Pod pod) {
-    /** Characters of a message of Kubernetes that are passed on. */
+    /** Kubernetes messages are truncated to this many characters. */
     private static final int MESSAGE_LENGTH = 160;
 
-    /** Reason of a container whose turn has not come. */
+    /** Waiting reason of a container that waits for earlier init containers. */
     private static final String INITIALIZING = "PodInitializing";
 
     Instance instance() {
@@ -39,12 +39,12 @@ record PodFacts(Pod pod) {
         return !isGoing() && hasCondition("Ready", "True");
     }
 
-    /** The zone of its host, where the cluster tells it on the Pod. */
+    /** Returns the host's zone, if the cluster labels Pods with it. */
     Optional<String> zone() {
         return Labels.find(pod, Hosts.ZONE);
     }
 
-    /** The host that it was placed on. */
+    /** Returns the host that the Pod is scheduled on. */
     Optional<String> host() {
         return Optional.ofNullable(pod.getSpec()).map(spec -> spec.getNodeName());
     }
@@ -68,7 +68,7 @@ record PodFacts(Pod pod) {
                 .orElseGet(() -> new Waiting(waitingToBePlaced()));
     }
 
-    /** One that has to run before the node, and does not get there. */
+    /** Returns the init container that cannot start, if any. */
     private Optional<ContainerStatus> containerInTheWay() {
         return Stream.ofNullable(pod.getStatus())
                 .flatMap(status -> status.getInitContainerStatuses().stream())
@@ -78,7 +78,7 @@ record PodFacts(Pod pod) {
                 .findFirst();
     }
 
-    /** Whether its process runs; one that was told to end may go on for minutes. */
+    /** Whether the node's process runs; a terminating Pod may keep running for minutes. */
     boolean isRunning() {
         return state() instanceof Running
                 || (isGoing()
@@ -106,7 +106,7 @@ record PodFacts(Pod pod) {
                                                 message == null ? "" : ": " + message)));
     }
 
-    /** How the container ended last: that tells more than how long the kubelet waits before it starts it again. */
+    /** Describes the container's last termination, which is more useful than the kubelet's back-off message. */
     private static @Nullable String lastEnd(ContainerStatus status) {
         ContainerStateTerminated ended =
                 status.getLastState() == null ? null : status.getLastState().getTerminated();
@@ -127,7 +127,7 @@ record PodFacts(Pod pod) {
                 .orElse("ContainerCreating");
     }
 
-    /** The reason in the words of the scheduler or the kubelet, which tell what to do. */
+    /** Appends the scheduler's or kubelet's message to the reason. */
     private static String explained(String reason, @Nullable String message) {
         if (message == null || message.isBlank()) {
             return reason;
@@ -138,7 +138,7 @@ record PodFacts(Pod pod) {
                 + (line.length() > MESSAGE_LENGTH ? line.substring(0, MESSAGE_LENGTH) + "…" : line);
     }
 
-    /** Start of the container that runs; of the Pod where none runs yet. */
+    /** Returns when the running container started, or else when the Pod was created. */
     private Instant startedAt() {
         return container()
                 .map(ContainerStatus::getState)

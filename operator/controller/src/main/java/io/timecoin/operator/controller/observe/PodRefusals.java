@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Why a StatefulSet has no Pod: a quota or a policy may refuse it, and Kubernetes tells so by an event alone. An operator that
- * may not read events knows of none.
+ * Finds out why a StatefulSet has no Pod. Kubernetes reports a rejection by a quota or policy only as an event, so
+ * without permission to read events nothing is found.
  */
 public final class PodRefusals {
     private final KubernetesClient client;
@@ -19,7 +19,7 @@ public final class PodRefusals {
         this.client = client;
     }
 
-    /** The words in which the Pod of this StatefulSet was refused last. */
+    /** Returns the message of the StatefulSet's latest FailedCreate event. */
     Optional<String> of(StatefulSet set) {
         try {
             return client

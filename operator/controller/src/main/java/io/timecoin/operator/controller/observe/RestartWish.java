@@ -10,17 +10,17 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Why a masternode is to restart although its revision stays. */
+/** Detects that a masternode must restart although its revision is unchanged. */
 public final class RestartWish {
-    /** Annotation of the template that {@code kubectl rollout restart} writes, and a Pod made from it has. */
+    /** The Pod template annotation that {@code kubectl rollout restart} writes. */
     static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
-    /** A file system that can grow in use has done so by then. */
+    /** How long an online file system resize may take before a restart is assumed necessary. */
     private static final Duration GROWTH_IN_USE = Duration.ofMinutes(5);
 
     private RestartWish() {}
 
-    /** Whether people asked for it since the Pod was made, or its volume waits for it in order to grow. */
+    /** Whether a restart was requested after the Pod was created, or a volume resize is waiting for one. */
     public static boolean isStanding(
             Pod pod,
             Optional<StatefulSet> set,
@@ -38,7 +38,7 @@ public final class RestartWish {
         return asked.isPresent() && !asked.equals(Labels.findAnnotation(pod, RESTARTED_AT));
     }
 
-    /** A Pod that was started since then has not helped: another restart would not either. */
+    /** Ignores a Pod created after the resize became pending: another restart would not help. */
     private static boolean waitsForRestart(PersistentVolumeClaim claim, Pod pod, Instant now) {
         return Stream.ofNullable(claim.getStatus())
                 .flatMap(status -> status.getConditions().stream())

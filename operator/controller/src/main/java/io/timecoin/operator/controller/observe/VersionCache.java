@@ -7,42 +7,42 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * What was worked out of live objects, each for as long as the object stays at its resource version. It saves work and
- * decides nothing: what is not in it is worked out again. May be used by several threads.
+ * Caches values derived from live objects, each valid for one resource version. The LRU cache is only an optimization:
+ * callers recompute on a miss. Thread-safe.
  *
- * @param <T> what is worked out
+ * @param <T> the type of the derived value
  */
 public final class VersionCache<T> {
-    /** Objects that one operator looks after without working things out again: some 40 networks of 100 masternodes. */
+    /** Maximum number of entries: enough for about 40 networks of 100 masternodes. */
     static final int LIMIT = 4_096;
 
     private static final float LOAD_FACTOR = 0.75f;
 
-    /** The one longest unused first. */
+    /** Least recently used first. */
     private final SequencedMap<String, Kept<T>> byUid = new LinkedHashMap<>(16, LOAD_FACTOR, true);
 
     private record Kept<T>(String version, T value) {}
 
-    /** What was kept for this object at this resource version. */
+    /** Returns the value cached for this object at its resource version. */
     public Optional<T> find(HasMetadata live) {
         ObjectMeta metadata = live.getMetadata();
         return find(metadata.getUid(), metadata.getResourceVersion());
     }
 
-    /** What was kept for the object with this UID at this version. */
+    /** Returns the value cached for this UID and version. */
     public synchronized Optional<T> find(String uid, String version) {
         return Optional.ofNullable(byUid.get(uid))
                 .filter(kept -> kept.version().equals(version))
                 .map(Kept::value);
     }
 
-    /** Keeps it in place of what was kept for this object before; beyond the limit, the one longest unused goes. */
+    /** Replaces the value for this object; beyond the limit, evicts the least recently used entry. */
     public void keep(HasMetadata live, T value) {
         ObjectMeta metadata = live.getMetadata();
         keep(metadata.getUid(), metadata.getResourceVersion(), value);
     }
 
-    /** The same for the object with this UID at this version. */
+    /** Replaces the value for this UID, valid for this version. */
     public synchronized void keep(String uid, String version, T value) {
         byUid.put(uid, new Kept<>(version, value));
         if (byUid.size() > LIMIT) {

@@ -1,4 +1,4 @@
-/** Looking: what informers hold of a network, and what its nodes answer. */
+/** Observes a network: its objects in the informer caches, and the status that its nodes report. */
 @NullMarked
 package io.timecoin.operator.controller.observe;
 

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who may reach the masternodes: anyone their peer-to-peer port, Pods of the cluster their RPC port; that one too from
- * outside, as far as its Service is offered there.
+ * Builds the NetworkPolicy. The P2P port is open to all. The RPC port is open to the cluster's Pods, and to external
+ * clients as far as its Service is exposed.
  */
 public final class AccessPolicy {
     private AccessPolicy() {}
 
-    /** The policy, where the spec asks for one. */
+    /** Returns the policy, if the spec enables it. */
     public static Optional<NetworkPolicy> of(TimeNetwork network) {
         if (!network.getSpec().networkPolicy().enabled()) {
             return Optional.empty();
@@ -52,7 +52,7 @@ public final class AccessPolicy {
                         .build());
     }
 
-    /** Who may call the RPC port; nobody named is everyone. */
+    /** Returns the sources allowed on the RPC port; an empty list allows all. */
     private static List<NetworkPolicyPeer> callers(ServiceSpec service) {
         boolean everyone =
                 service.type() != ServiceType.CLUSTER_IP

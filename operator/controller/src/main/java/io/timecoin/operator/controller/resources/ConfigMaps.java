@@ -13,7 +13,7 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
 import java.util.Map;
 
-/** The files that all nodes of a network read. */
+/** Builds the ConfigMaps that all nodes of a network mount. */
 public final class ConfigMaps {
     /** Name of the genesis in its ConfigMap. */
     public static final String GENESIS_FILE = Names.GENESIS_ENTRY;
@@ -25,7 +25,7 @@ public final class ConfigMaps {
 
     private ConfigMaps() {}
 
-    /** The genesis, written once: it stays with any volume or key that stays. */
+    /** Builds the immutable genesis ConfigMap, which is retained whenever a volume or key is. */
     public static ConfigMap genesis(TimeNetwork network, String text) {
         Names names = new Names(network.getMetadata().getName());
         Map<String, String> labels = Labels.ofNetwork(names.network());
@@ -69,7 +69,7 @@ public final class ConfigMaps {
                 : Map.of(RecoveryList.FILE, RecoveryList.render(accepted));
     }
 
-    /** The same with where the masternodes are reached from outside, which nodes look for beside their peers. */
+    /** Adds the masternodes' external addresses, in a file that nodes read next to the peer list. */
     public static ConfigMap withAdvertised(ConfigMap peers, List<PeerList.Entry> advertised) {
         return advertised.isEmpty()
                 ? peers
@@ -78,7 +78,7 @@ public final class ConfigMaps {
                         .build();
     }
 
-    /** Settings under the hash of their text: another text is another object, and none ever changes. */
+    /** Builds an immutable settings ConfigMap, named after the hash of its text. */
     public static ConfigMap settings(TimeNetwork network, NodeConfigFile settings) {
         Names names = new Names(network.getMetadata().getName());
         return new ConfigMapBuilder()
@@ -92,7 +92,7 @@ public final class ConfigMaps {
                 .build();
     }
 
-    /** Where the peers of a Pod reach it: its name in the headless Service. */
+    /** Returns a Pod's P2P address: its DNS name in the headless Service. */
     static String peerAddress(TimeNetwork network, String pod) {
         return "%s.%s.%s.svc:%d"
                 .formatted(

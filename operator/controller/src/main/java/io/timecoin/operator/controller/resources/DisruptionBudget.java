@@ -8,20 +8,20 @@ import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 
-/** Keeps drains and other voluntary disruptions from taking the quorum, or every RPC node. No Pod may match two budgets. */
+/** Builds the budgets that stop drains from evicting the quorum or every RPC node. No Pod may match two budgets. */
 public final class DisruptionBudget {
     private DisruptionBudget() {}
 
     /**
-     * The budget of the masternodes.
+     * Builds the masternodes' budget.
      *
-     * @param leastPods that have to stay; a number, since a share of one-replica sets counts wrongly while a Pod is absent
+     * @param leastPods {@code minAvailable}; a percentage would be miscounted while a one-replica set has no Pod
      */
     public static PodDisruptionBudget of(TimeNetwork network, int leastPods) {
         return budget(network, network.getMetadata().getName(), "NotIn", leastPods);
     }
 
-    /** The budget of the nodes of tier None: half of them may go, and at least one, so that a drain can end. */
+    /** Builds the budget for tier None: half of the nodes, and at least one, may be evicted, so drains can finish. */
     public static PodDisruptionBudget ofRpcNodes(TimeNetwork network, int nodes) {
         String name = new Names(network.getMetadata().getName()).rpcOnlyService();
         return budget(network, name, "In", Math.max(0, nodes - Math.max(1, nodes / 2)));

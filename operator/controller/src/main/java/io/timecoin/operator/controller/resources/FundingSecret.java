@@ -11,11 +11,11 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Secret with the key that the genesis of a test network pays: what a faucet gives away, and collateral. */
+/** Builds and reads the Secret with the funding key, which pays for collateral and, on Testnet, the faucet. */
 public final class FundingSecret {
     private FundingSecret() {}
 
-    /** Its name: what the spec says, or else one that follows from the network's. */
+    /** Returns the name from the spec, or else one derived from the network's name. */
     public static String name(TimeNetwork network) {
         return Optional.ofNullable(network.getSpec().chain().fundingSecret())
                 .orElseGet(() -> new Names(network.getMetadata().getName()).fundingSecret());
@@ -37,9 +37,9 @@ public final class FundingSecret {
     }
 
     /**
-     * The key that a Secret holds.
+     * Reads the key from a Secret.
      *
-     * @throws IllegalArgumentException if it holds none that can be used
+     * @throws IllegalArgumentException if it has no usable key
      */
     public static MasternodeKey key(Secret secret) {
         return Optional.ofNullable(secret.getData())

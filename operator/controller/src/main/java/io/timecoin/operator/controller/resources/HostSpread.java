@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The anti-affinity that spreads a network's Pods over hosts. Topology spread constraints alone do not: the scheduler ignores all
- * of them on a host that lacks one of their labels, such as the zone.
+ * Builds the anti-affinity that spreads a network's Pods over hosts. Topology spread constraints alone do not: the
+ * scheduler ignores all of them on a host that lacks one of their labels, such as the zone.
  */
 final class HostSpread {
     private static final int HIGHEST_WEIGHT = 100;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The Secret with a masternode's key. It is created once and its data never written again: the genesis names the key, and whoever
- * holds it owns collateral and rewards.
+ * Builds and reads the Secret with a masternode's key. Its data is never updated: the key is registered on the chain,
+ * and owns collateral and rewards.
  */
 public final class KeySecret {
     /** Entry with the public key in hexadecimal digits. */
@@ -24,9 +24,9 @@ public final class KeySecret {
     private KeySecret() {}
 
     /**
-     * The Secret of a masternode's new key.
+     * Builds the Secret for a masternode's new key.
      *
-     * @param brought the Secret of the user that the key came from; empty for one that was generated
+     * @param brought the user's Secret that the key came from; empty for a generated key
      */
     public static Secret of(
             TimeNetwork network,
@@ -53,12 +53,12 @@ public final class KeySecret {
                 .build();
     }
 
-    /** Where a key comes from, in words: the Secret that the spec names, or the operator. */
+    /** Describes a key's source: the Secret that the spec names, or {@code generated}. */
     public static String source(Optional<SecretRef> brought) {
         return brought.map(secret -> "Secret " + secret.name()).orElse("generated");
     }
 
-    /** The public key that a Secret holds, if it is one of these and was not damaged. */
+    /** Returns the public key; empty if the Secret is not a key Secret or is corrupt. */
     public static Optional<PublicKey> publicKey(Secret secret) {
         try {
             return SecretEntries.find(secret, Names.KEY_ENTRY)
@@ -70,15 +70,15 @@ public final class KeySecret {
         }
     }
 
-    /** Whose key it is, if it is one of these, was not damaged and says the tier; those of a genesis may not. */
+    /** Returns the key's masternode; empty if the Secret is invalid or, as for some genesis members, has no tier. */
     public static Optional<MasternodeIdentity> identity(Secret secret) {
         return publicKey(secret).flatMap(key -> MasternodeIdentity.of(secret, key));
     }
 
     /**
-     * The key that a Secret holds.
+     * Reads the key from a Secret.
      *
-     * @throws IllegalArgumentException if it holds none that can be used
+     * @throws IllegalArgumentException if it has no usable key
      */
     public static MasternodeKey key(Secret secret) {
         return SecretEntries.find(secret, Names.KEY_ENTRY)

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Who a masternode is: one of the genesis, or one that joined since or is about to.
+ * Identifies a masternode: a genesis member, or one that has joined since or is about to.
  *
  * @param name {@code <pool>-<number>}
  */
@@ -25,7 +25,7 @@ public record MasternodeIdentity(String name, String pool, Tier tier, PublicKey 
                 member.publicKey());
     }
 
-    /** The masternode that an object is about, by its labels; empty for an object of the whole network. */
+    /** Reads the masternode from an object's labels; empty for a network-wide object. */
     static Optional<MasternodeIdentity> of(HasMetadata object, PublicKey key) {
         return Labels.find(object, Labels.MASTERNODE)
                 .flatMap(name ->
@@ -38,9 +38,7 @@ public record MasternodeIdentity(String name, String pool, Tier tier, PublicKey 
                                                                 name, pool, tier, key))));
     }
 
-    /**
-     * Labels of an object that tells who the masternode is. A volume claim cannot have them: its labels never change.
-     */
+    /** Returns the labels that identify the masternode. Not for volume claims, whose labels never change. */
     SortedMap<String, String> labels(String network) {
         SortedMap<String, String> labels = Labels.ofMasternode(network, name, pool);
         labels.put(Labels.TIER, Labels.text(tier));

@@ -17,18 +17,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The StatefulSet of one masternode. One each, so that a masternode comes back at its own revision whatever the others
- * run, and sees its own key alone. Kubernetes replaces no Pod by itself: the operator knows whom the quorum can spare.
+ * Builds the StatefulSet of one masternode. Each has its own, so that it restarts at its own revision and mounts only
+ * its own key. The update strategy is OnDelete, because only the operator knows which Pods the quorum can tolerate
+ * losing.
  */
 public final class MasternodeStatefulSet {
     private MasternodeStatefulSet() {}
 
     /**
-     * The StatefulSet of a masternode at a revision.
+     * Builds the StatefulSet of a masternode at a revision.
      *
-     * @param genesis hash of the chain that it runs
-     * @param isAsleep whether it has no Pod, and keeps its volume
-     * @throws IllegalArgumentException if the revision does not know the masternode's pool
+     * @param genesis the genesis hash of its chain
+     * @param isAsleep whether it is hibernated: scaled to zero, with its volume kept
+     * @throws IllegalArgumentException if the revision has no template for the masternode's pool
      */
     public static StatefulSet of(
             TimeNetwork network,
@@ -73,7 +74,7 @@ public final class MasternodeStatefulSet {
                 .build();
     }
 
-    /** Whose StatefulSet it is, if it says so: those of a genesis may not. */
+    /** Reads the masternode from a StatefulSet's metadata, which those of genesis members may lack. */
     public static Optional<MasternodeIdentity> identity(StatefulSet live) {
         return Labels.findAnnotation(live, Labels.PUBLIC_KEY)
                 .flatMap(MasternodeStatefulSet::publicKey)
@@ -88,7 +89,7 @@ public final class MasternodeStatefulSet {
         }
     }
 
-    /** What becomes of its volume, as it was written last. */
+    /** Returns the reclaim policy that the StatefulSet currently has. */
     public static ReclaimPolicy reclaim(StatefulSet live) {
         String written = live.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted();
         return whenDeleted(ReclaimPolicy.DELETE).equals(written)

@@ -7,16 +7,16 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import java.util.List;
 import java.util.Map;
 
-/** Metadata of the objects of a network. */
+/** Builds the metadata of a network's objects. */
 public final class Metadata {
     private Metadata() {}
 
-    /** Of an object that goes with its network. */
+    /** Builds the metadata of an object that is garbage-collected with its network. */
     public static ObjectMeta owned(TimeNetwork network, String name, Map<String, String> labels) {
         return of(network, name, labels, Ownership.of(network));
     }
 
-    /** Of an object that goes with its network, or stays with what is kept of it. */
+    /** Builds the metadata of a key or genesis object; see {@link Ownership#ofIdentity}. */
     static ObjectMeta ofIdentity(TimeNetwork network, String name, Map<String, String> labels) {
         return of(network, name, labels, Ownership.ofIdentity(network));
     }

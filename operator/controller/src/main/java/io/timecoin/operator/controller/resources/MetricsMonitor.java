@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tells the Prometheus operator to scrape the masternodes. */
+/** Builds the ServiceMonitor with which the Prometheus operator scrapes the masternodes. */
 public final class MetricsMonitor {
     /** API of the Prometheus operator; a cluster without it has no such kind. */
     public static final String API_VERSION = "monitoring.coreos.com/v1";
@@ -24,7 +24,6 @@ public final class MetricsMonitor {
         return network.getSpec().monitoring().serviceMonitor();
     }
 
-    /** The ServiceMonitor of a network. */
     public static GenericKubernetesResource of(TimeNetwork network) {
         String name = network.getMetadata().getName();
         SortedMap<String, String> labels = new TreeMap<>(network.getSpec().monitoring().labels());

@@ -7,7 +7,7 @@ import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.platform.kubernetes.Names;
 
-/** The configuration file of the nodes: what is the same for all of a network. A node's name comes from its Pod. */
+/** Holds the {@code node.yaml} that all nodes of a network share. A node's name comes from its Pod. */
 public record NodeConfigFile(String yaml) {
     private static final int HASH_DIGITS = 10;
 
@@ -34,7 +34,7 @@ public record NodeConfigFile(String yaml) {
                         .render());
     }
 
-    /** A short name for this text. */
+    /** Returns a short hash of the text. */
     public String hash() {
         return Sha256.hash(Bytes.utf8(yaml)).toHex().substring(0, HASH_DIGITS);
     }

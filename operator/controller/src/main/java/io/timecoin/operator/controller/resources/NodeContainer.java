@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The container of a node: ports, probes, limits. */
+/** Builds a node's container, with its ports, probes and resources. */
 public final class NodeContainer {
     /** Ten minutes to open a large database; only then may liveness restart it. */
     private static final int STARTUP_FAILURES = 300;
 
     private static final int STARTUP_PERIOD_SECONDS = 2;
 
-    /** A minute without an answer of the owner thread: nothing but a restart helps. Syncing is no failure. */
+    /** Restart after the event loop has been unresponsive for a minute. Syncing does not fail the probe. */
     private static final int LIVENESS_FAILURES = 6;
 
     private static final int LIVENESS_PERIOD_SECONDS = 10;
@@ -46,7 +46,7 @@ public final class NodeContainer {
 
     private static final Map<String, Quantity> LIMITS = Map.of("memory", new Quantity("384Mi"));
 
-    /** Of each 384 MB a node may take, 160 are heap (jvm.options): the rest is the database's, code and buffers. */
+    /** The heap gets 160 of every 384 MB of the limit (jvm.options); the rest is for database, code and buffers. */
     private static final long HEAP_SHARE = 160;
 
     private static final long LIMIT_SHARE = 384;
@@ -88,8 +88,8 @@ public final class NodeContainer {
     }
 
     /**
-     * The variable by which Java's heap follows the memory that a pool asks for; it wins over the flags of any image. Without a
-     * limit of its own the pool has what the image says.
+     * Returns the variable that scales the heap to the pool's memory limit; it overrides any image's flags. A pool
+     * without a limit uses the image's default.
      */
     static Map<String, String> heap(MasternodePool pool) {
         return Optional.ofNullable(pool.resources().getLimits().get("memory"))
@@ -110,7 +110,7 @@ public final class NodeContainer {
                 : wanted;
     }
 
-    /** What the restricted standard asks of each container. */
+    /** Returns the container security context that the restricted Pod Security Standard requires. */
     public static SecurityContextBuilder withoutRights() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
@@ -131,7 +131,7 @@ public final class NodeContainer {
                 .build();
     }
 
-    /** A single file is mounted from an object that never changes; directories follow theirs. */
+    /** A subPath mount is never updated, so it is used only for the immutable settings file. */
     private static VolumeMount mount(String volume, String path) {
         boolean file = path.endsWith(".yaml");
         return new VolumeMountBuilder()

@@ -16,9 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The variables of a node: the operator's own, which are its identity, and those that its pool asks for. */
+/** Builds a node's environment: the operator's variables, which identify the node, and those of its pool. */
 public final class NodeEnvironment {
-    /** Reason of the condition where the spec sets what the operator sets. */
+    /** Condition reason if the spec sets a variable that the operator reserves. */
     public static final String IGNORED = "VariableIgnored";
 
     private static final String POD = "POD_NAME";
@@ -28,7 +28,7 @@ public final class NodeEnvironment {
 
     private NodeEnvironment() {}
 
-    /** What the spec sets in vain, if it does: each masternode has its own name and address. */
+    /** Returns a condition if the spec sets reserved variables: each masternode needs its own name and address. */
     public static Optional<Finding> ignored(TimeNetwork network) {
         List<String> ignored =
                 network.getSpec().masternodes().stream()

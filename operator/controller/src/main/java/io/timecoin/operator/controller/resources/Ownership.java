@@ -7,11 +7,11 @@ import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.operator.platform.SharedChain;
 import java.util.List;
 
-/** Who takes the objects of a network with it when it is deleted. */
+/** Builds the owner references that decide which objects are deleted with a network. */
 public final class Ownership {
     private Ownership() {}
 
-    /** Owners of what goes with the network. */
+    /** Returns the owners of an object that is deleted with the network. */
     static List<OwnerReference> of(TimeNetwork network) {
         return List.of(
                 new OwnerReferenceBuilder()
@@ -25,8 +25,8 @@ public final class Ownership {
     }
 
     /**
-     * Owners of the genesis and the keys: nobody on a shared chain, or where any volume is to stay. One set of both stays or goes: what is left
-     * of a chain needs its genesis, and the genesis needs the key of each masternode that it names.
+     * Returns the owners of the genesis and keys: none on a shared chain, or if any volume is retained. They are
+     * retained or deleted together, because chain data needs its genesis, and the genesis needs its members' keys.
      */
     public static List<OwnerReference> ofIdentity(TimeNetwork network) {
         boolean keeps =

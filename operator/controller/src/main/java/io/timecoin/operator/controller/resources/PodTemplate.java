@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The Pods of a pool, without what is each masternode's own ({@link MasternodeStatefulSet} adds that). They meet the
- * restricted Pod security standard.
+ * Builds a pool's Pod template, which meets the restricted Pod Security Standard. {@link MasternodeStatefulSet} adds
+ * the parts that differ per masternode.
  */
 final class PodTemplate {
 
@@ -36,18 +36,17 @@ final class PodTemplate {
 
     private static final String SETTINGS_FILE = "/etc/time/node.yaml";
 
-    /** The ten minutes that a masternode waits until the chain can spare it, and some time to close on a slow disk. */
+    /** Covers the ten minutes that a masternode may delay its shutdown for the quorum, plus closing on a slow disk. */
     private static final long GRACE_SECONDS = 630;
 
     /** User and group of the image; the group may read the key and write the volume. */
     private static final long USER = 65_532;
 
-    /** Owner and group may read, nobody else: a node refuses a key that is open to others. */
+    /** Readable by owner and group only: a node rejects a world-readable key. */
     static final int KEY_MODE = 0440;
 
     private PodTemplate() {}
 
-    /** The template of a pool with these settings. */
     static PodTemplateSpec of(TimeNetwork network, MasternodePool pool, NodeConfigFile settings) {
         SortedMap<String, String> labels = new TreeMap<>(pool.labels());
         labels.put(Labels.TIER, Labels.text(pool.tier()));
@@ -83,7 +82,7 @@ final class PodTemplate {
                 .build();
     }
 
-    /** With the wish to restart: two revisions whose Pods look alike are one to the masternode. */
+    /** Includes {@code rollout.restartAt}, because a revision with an unchanged template restarts no Pod. */
     private static SortedMap<String, String> annotations(TimeNetwork network, MasternodePool pool) {
         SortedMap<String, String> annotations = new TreeMap<>(pool.annotations());
         Optional.ofNullable(network.getSpec().rollout().restartAt())
@@ -105,7 +104,7 @@ final class PodTemplate {
                 .build();
     }
 
-    /** The same without a user, for a platform that gives each namespace its own. */
+    /** Removes the default user and group, for platforms such as OpenShift that assign them per namespace. */
     static PodTemplateSpec withUserOfPlatform(PodTemplateSpec template) {
         return securityContext().equals(template.getSpec().getSecurityContext())
                 ? new PodTemplateSpecBuilder(template)
@@ -120,7 +119,7 @@ final class PodTemplate {
                 : template;
     }
 
-    /** Without a word on its rights a container has none, so that the Pods still meet the standard. */
+    /** Gives a container without a security context the restricted one, so that the Pod still meets the standard. */
     private static Container restricted(Container container) {
         return container.getSecurityContext() == null
                 ? new ContainerBuilder(container)
@@ -192,7 +191,7 @@ final class PodTemplate {
                         .build());
     }
 
-    /** Of a chain that is joined it comes later, from the nodes themselves. */
+    /** The volume is optional on a joined chain, whose genesis is fetched from the nodes later. */
     private static Volume genesis(TimeNetwork network, Names names) {
         Volume volume = configMap("genesis", names.genesis());
         if (network.getSpec().chain().join() != null) {

@@ -21,14 +21,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A revision kept whole: what its Pods look like, whatever the spec or a newer operator would make of them by then.
+ * Holds a revision's rendered Pod templates, so that later specs or operator versions cannot alter them.
  *
  * @param pools Pod templates by pool
  */
 public record RevisionContent(String id, String image, SortedMap<String, PodTemplateSpec> pools) {
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
-    /** What a ControllerRevision holds. */
+    /** The {@code data} field of a ControllerRevision. */
     record Data(String image, SortedMap<String, PodTemplateSpec> pools) {}
 
     /** The revision that the spec asks for. */
@@ -42,14 +42,14 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
                 Revision.of(network.getSpec()).id(), network.getSpec().image(), pools);
     }
 
-    /** The same for a platform that gives each namespace users of its own, and refuses others. */
+    /** Adapts the revision to a platform that assigns user IDs per namespace and rejects others. */
     public RevisionContent withUsersOfPlatform() {
         SortedMap<String, PodTemplateSpec> adapted = new TreeMap<>(pools);
         adapted.replaceAll((_, template) -> PodTemplate.withUserOfPlatform(template));
         return new RevisionContent(id, image, adapted);
     }
 
-    /** The revision that an object keeps; empty if it keeps something else. */
+    /** Parses a ControllerRevision; empty if it holds something else. */
     public static Optional<RevisionContent> read(ControllerRevision stored) {
         Optional<String> id = Labels.find(stored, Labels.REVISION);
         try {
@@ -70,22 +70,18 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether it knows how the Pods of a pool look. */
     public boolean hasPool(String pool) {
         return pools.containsKey(pool);
     }
 
-    /** Whether the Pods of a pool run as those of another revision do, so that none has to restart for it. */
+    /** Whether a pool's Pods are equivalent in both revisions, so that switching needs no restart. */
     public boolean isAlike(RevisionContent other, String pool, String network) {
         PodTemplateSpec own = pools.get(pool);
         PodTemplateSpec others = other.pools().get(pool);
         return own != null && others != null && PodTemplate.runAlike(own, others, network);
     }
 
-    /**
-     * With the template of a pool that left the spec while its masternodes are still there: as it was, in the new
-     * image.
-     */
+    /** Copies the template of a pool that was removed from the spec but still has masternodes, with the new image. */
     public RevisionContent withPoolOf(RevisionContent other, String pool) {
         PodTemplateSpec template = other.pools().get(pool);
         if (template == null) {
@@ -105,7 +101,7 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
         return new RevisionContent(id, image, more);
     }
 
-    /** The object that keeps it; the API server lets nobody change its content. */
+    /** Builds the ControllerRevision, whose content the API server keeps immutable. */
     public ControllerRevision resource(TimeNetwork network) {
         return new ControllerRevisionBuilder()
                 .withMetadata(metadata(network, id))
@@ -114,7 +110,7 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
                 .build();
     }
 
-    /** The metadata of the object that keeps a revision. */
+    /** Builds the metadata of a ControllerRevision. */
     public static ObjectMeta metadata(TimeNetwork network, String id) {
         Names names = new Names(network.getMetadata().getName());
         SortedMap<String, String> labels = Labels.ofNetwork(names.network());

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The Secrets of the RPC port in a node's Pod. They are mounted where a node looks by default, so no setting names them: images
- * of 1.0.0 refuse unknown settings, and ignore these mounts.
+ * Builds the volumes for the RPC Secrets. They are mounted at the node's default paths, so no setting names them:
+ * images of 1.0.0 reject unknown settings, and ignore these mounts.
  */
 public final class RpcVolumes {
     /** Volume with the client tokens. */

@@ -14,14 +14,14 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
 import java.util.Optional;
 
-/** The Services of a network. */
+/** Builds the Services of a network. */
 public final class Services {
-    /** A client's own address reaches the Pod. */
+    /** The {@code externalTrafficPolicy} that preserves the client's source IP. */
     private static final String KEEPS_ADDRESS = "Local";
 
     private Services() {}
 
-    /** Names for masternodes, before they are ready: they become ready by finding one another. */
+    /** Builds the headless Service. It publishes unready Pods, which become ready by connecting to each other. */
     public static Service peers(TimeNetwork network) {
         Names names = new Names(network.getMetadata().getName());
         return new ServiceBuilder()
@@ -37,7 +37,7 @@ public final class Services {
                 .build();
     }
 
-    /** JSON-RPC, status and metrics of masternodes that have caught up. */
+    /** Builds the Service for JSON-RPC, status and metrics, which routes to synced nodes. */
     public static Service rpc(TimeNetwork network) {
         Names names = new Names(network.getMetadata().getName());
         return offered(
@@ -48,8 +48,8 @@ public final class Services {
     }
 
     /**
-     * The RPC port of the nodes of tier None, where the spec has such a pool: clients that use it put no load on masternodes. Its
-     * port has a name of its own, or the ServiceMonitor would scrape these nodes twice.
+     * Builds the RPC Service for nodes of tier None, if the spec has such a pool: its clients put no load on
+     * masternodes. Its port has a distinct name, or the ServiceMonitor would scrape these nodes twice.
      */
     public static Optional<Service> rpcOnly(TimeNetwork network) {
         if (network.getSpec().masternodes().stream().noneMatch(pool -> pool.tier() == Tier.NONE)) {
@@ -64,8 +64,8 @@ public final class Services {
     }
 
     /**
-     * The peer-to-peer port for nodes outside the cluster, where the spec asks for it. Like {@link #peers} it leads to
-     * masternodes that are not ready: they may need those outside for a quorum.
+     * Builds the Services that expose the P2P port, if the spec asks for them. Like {@link #peers}, they route to
+     * unready masternodes, which may need external peers for a quorum.
      */
     public static List<Service> externalPeers(
             TimeNetwork network, List<MasternodeIdentity> masternodes) {
@@ -79,7 +79,7 @@ public final class Services {
                 : List.of(forPeers(network, names.externalPeerService()));
     }
 
-    /** Whether a live Service is one as {@link #externalPeers} makes them. */
+    /** Whether a live Service is one that {@link #externalPeers} builds. */
     public static boolean isForExternalPeers(Service service, Names names) {
         String name =
                 Labels.find(service, Labels.MASTERNODE)
@@ -106,7 +106,7 @@ public final class Services {
         service.getSpec().setPublishNotReadyAddresses(true);
         if (wanted.type() == ServiceType.LOAD_BALANCER
                 || (wanted.type() == ServiceType.NODE_PORT && wanted.perMasternode())) {
-            // Peers are told apart by their address: behind one, a ban of one is a ban of all.
+            // Peers are banned by IP, so behind SNAT, banning one peer would ban all.
             service.getSpec().setExternalTrafficPolicy(KEEPS_ADDRESS);
         }
         return service;

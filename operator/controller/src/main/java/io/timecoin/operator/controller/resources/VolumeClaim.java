@@ -9,11 +9,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claim that the StatefulSet of a masternode makes for its volume.
+ * Describes the volume claim template of a masternode's StatefulSet.
  *
- * @param storageClassName none for that of the cluster
+ * @param storageClassName null for the cluster's default
  * @param accessMode as in a PersistentVolumeClaim
- * @param reclaim what becomes of the volume when its network is deleted
+ * @param reclaim whether the volume is retained when its network is deleted
  */
 public record VolumeClaim(
         String size, @Nullable String storageClassName, String accessMode, ReclaimPolicy reclaim) {
@@ -24,9 +24,9 @@ public record VolumeClaim(
     public static final String ONE_HOST = "ReadWriteOnce";
 
     /**
-     * What a StatefulSet was made with; this part of it cannot change.
+     * Reads the claim template of a live StatefulSet, which is immutable.
      *
-     * @param reclaim what its pool says now; of a pool that left the spec, what it said last counts
+     * @param reclaim the pool's current policy; empty for a removed pool, whose last policy then applies
      */
     public static VolumeClaim of(StatefulSet live, Optional<ReclaimPolicy> reclaim) {
         PersistentVolumeClaimSpec claim =

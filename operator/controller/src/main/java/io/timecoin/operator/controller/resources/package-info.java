@@ -1,4 +1,4 @@
-/** What a network needs in Kubernetes: one pure builder per object, and the names and labels that hold it together. */
+/** Pure builders for the Kubernetes objects of a network, one per kind of object. */
 @NullMarked
 package io.timecoin.operator.controller.resources;
 

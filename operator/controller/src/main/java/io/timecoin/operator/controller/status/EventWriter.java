@@ -12,7 +12,7 @@ import java.time.temporal.ChronoUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells people what was decided, as events of the TimeNetwork and in the log. */
+/** Emits Kubernetes events for a TimeNetwork, and logs them. */
 public final class EventWriter {
     private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
 
@@ -24,12 +24,12 @@ public final class EventWriter {
         this.network = network;
     }
 
-    /** What the rollout core has to tell. */
+    /** Emits an event of the rollout core. */
     public void tell(RolloutEvent event, Instant now) {
         tell(event.reason().text(), event.message(), event.reason().isWarning(), now);
     }
 
-    /** An event is for people: one that cannot be written stops nothing. */
+    /** Emits an event. Events are best effort: a failed write is only logged. */
     public void tell(String reason, String message, boolean warning, Instant now) {
         LOG.info("{}: {}", reason, message);
         try {

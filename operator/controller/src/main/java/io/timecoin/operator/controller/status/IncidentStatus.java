@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a network that the operator leaves as it is until a person acted. */
+/** Builds and inspects the status of a network whose reconcile is blocked by an {@link Incident}. */
 public final class IncidentStatus {
     private static final List<String> TYPES = List.of("Ready", "Degraded");
 
     private IncidentStatus() {}
 
-    /** Whether a status tells of one: then it says so of readiness too. */
+    /** Whether a status reports an incident, which shows as the reason of its Ready condition. */
     public static boolean isIn(TimeNetworkStatus status) {
         return status.conditions().stream()
                 .filter(known -> "Ready".equals(known.getType()))
@@ -27,7 +27,7 @@ public final class IncidentStatus {
                                 .anyMatch(known.getReason()::equals));
     }
 
-    /** What was decided, with the incident that an earlier status tells of: it is over once a pass has got past it. */
+    /** Carries the previous status's incident over into the new one. It is cleared only once a reconcile completes. */
     public static TimeNetworkStatus stillIn(TimeNetworkStatus previous, TimeNetworkStatus decided) {
         List<Condition> conditions =
                 decided.conditions().stream()
@@ -41,7 +41,7 @@ public final class IncidentStatus {
         return decided.toBuilder().phase(Phase.DEGRADED).conditions(conditions).build();
     }
 
-    /** Whether a status reports this very incident. */
+    /** Whether a status reports this exact incident. */
     public static boolean reports(TimeNetworkStatus status, Incident incident) {
         return status.conditions().stream()
                 .anyMatch(known ->
@@ -50,9 +50,9 @@ public final class IncidentStatus {
     }
 
     /**
-     * What was measured, with the incident in the conditions.
+     * Adds the incident to the conditions of the observed status.
      *
-     * @param previous the stored status, which tells since when the conditions hold
+     * @param previous the stored status, which supplies the conditions' transition times
      */
     public static TimeNetworkStatus of(
             TimeNetworkStatus previous,

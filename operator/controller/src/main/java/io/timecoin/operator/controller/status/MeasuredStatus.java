@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The status after a reconcile that could observe the network but not act on it. */
+/** Builds the status after a reconcile that could observe the network but not act on it. */
 public final class MeasuredStatus {
     /** Conditions that describe a decision, and so stay as they were stored. */
     private static final Set<String> DECIDED = Set.of("RolloutComplete", "Scaled", "Hibernated");
@@ -17,9 +17,9 @@ public final class MeasuredStatus {
     private MeasuredStatus() {}
 
     /**
-     * The stored status with new measurements. Rollout, scaling and hibernation do not advance.
+     * Returns the stored status with new observations. Rollout, scaling and hibernation do not advance.
      *
-     * @param fresh what the rollout core made of the latest observation
+     * @param fresh the status that the rollout core computed from the latest observation
      */
     public static TimeNetworkStatus of(TimeNetworkStatus stored, TimeNetworkStatus fresh) {
         Map<String, Condition> conditions = new LinkedHashMap<>();

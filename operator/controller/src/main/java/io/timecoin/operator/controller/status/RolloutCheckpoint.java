@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A copy, in a ConfigMap, of the part of the status that cannot be observed again: the stable revision, a revision that failed,
- * and the history. Backup tools and GitOps restore a TimeNetwork without its status, and it could then not roll back.
+ * Copies to a ConfigMap the part of the status that cannot be observed again: the stable revision, a revision that
+ * failed, and the history. Backup tools and GitOps restore a TimeNetwork without its status, and it could then not roll
+ * back.
  */
 public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applier applier) {
     private static final String FILE = "status.json";
@@ -45,7 +46,7 @@ public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applie
                 List.of(network.getMetadata().getUid(), saved), () -> resource(saved), live());
     }
 
-    /** The status to continue from, if masternodes exist that the stored status knows nothing of. */
+    /** Returns the saved status, if masternodes exist but the stored status has no revision or rollout. */
     public Optional<TimeNetworkStatus> recover(TimeNetworkStatus stored) throws IncidentException {
         boolean isLost =
                 stored.stable() == null

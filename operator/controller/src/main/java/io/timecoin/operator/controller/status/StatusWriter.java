@@ -15,9 +15,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Stores status, on condition that nobody stored another since it was read. */
+/** Writes a network's status, with optimistic locking. */
 public final class StatusWriter {
-    /** A chain moves all the time; while nothing else changes, people are told so often. */
+    /** Minimum interval between status writes that report nothing but chain progress. */
     private static final Duration QUIET_INTERVAL = Duration.ofSeconds(20);
 
     private ObjectMeta metadata;
@@ -30,15 +30,15 @@ public final class StatusWriter {
         this.context = context;
     }
 
-    /** The status as it was read, or as this writer stored it since. */
+    /** Returns the status as it was read, or as this writer last stored it. */
     public TimeNetworkStatus stored() {
         return stored.orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
     /**
-     * Stores the status of what was read.
+     * Stores the status, if the network is still at the resource version that was read.
      *
-     * @return false if another was stored meanwhile, or the network was deleted: what was decided from the old one is void
+     * @return false on a conflict, or if the network was deleted; decisions based on the old status are then void
      */
     public boolean store(TimeNetworkStatus status) {
         StoredNetwork patch =
@@ -65,7 +65,7 @@ public final class StatusWriter {
         }
     }
 
-    /** Whether the difference is more than a chain that moves on, or that was long ago. */
+    /** Whether more than chain progress has changed, or the stored progress is outdated. */
     public static boolean isWorthStoring(
             TimeNetworkStatus previous, TimeNetworkStatus next, Instant now) {
         if (next.equals(previous)) {
@@ -80,7 +80,7 @@ public final class StatusWriter {
                 .isEmpty();
     }
 
-    /** Whether blocks come and no rollout counts on what is stored. */
+    /** Whether the chain has its quorum and no rollout is in progress. */
     public static boolean isCalm(TimeNetworkStatus status) {
         return status.chain() != null
                 && status.chain().quorumLostSince() == null

@@ -1,4 +1,4 @@
-/** What people read: status with its conditions, and events. */
+/** Writes a network's status, conditions and events. */
 @NullMarked
 package io.timecoin.operator.controller.status;
 

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * that can block a reconcile, and depends on none of them.
  */
 public final class Retention {
-    /** Reason of the condition {@code VolumesMatch}. */
+    /** Reason of the condition {@code VolumesMatch} if the API server rejects a change of the reclaim policy. */
     public static final String REFUSED = "ReclaimRefused";
 
     private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
@@ -60,7 +60,7 @@ public final class Retention {
     }
 
     /**
-     * Releases the keys, the client tokens and the genesis if they are to be retained. The reverse is left to the step that verifies them.
+     * Orphans the keys, client tokens and genesis if they are to be retained. The step that verifies them re-adopts.
      *
      * @return whether one was changed, so that the cluster view is out of date
      */
@@ -77,7 +77,7 @@ public final class Retention {
         return changed;
     }
 
-    /** Sets what becomes of each volume. A spec with an unreadable field can retain a volume, but never gives one up. */
+    /** Applies each volume's reclaim policy. A spec with an unreadable field can set Retain, but never Delete. */
     public void applyToVolumes() {
         for (StatefulSet set : cluster.all(StatefulSet.class)) {
             if (set.hasOwnerReferenceFor(network) && !set.isMarkedForDeletion()) {
@@ -116,7 +116,7 @@ public final class Retention {
                 .toList();
     }
 
-    /** For a pool that left the spec, its last policy counts. */
+    /** A pool that was removed from the spec keeps its last policy. */
     private ReclaimPolicy wanted(StatefulSet set) {
         Optional<String> name = Labels.find(set, Labels.POOL);
         return network.getSpec().masternodes().stream()

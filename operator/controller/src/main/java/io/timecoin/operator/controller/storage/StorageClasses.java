@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the storage classes of the cluster offer. An operator that was installed for one namespace may not read them: then
- * nothing is known of them, and nothing is refused for their sake.
+ * Looks up the capabilities of the cluster's storage classes. A namespace-scoped operator may not read them; it then
+ * skips the checks that depend on them.
  */
 public final class StorageClasses {
     private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
@@ -30,7 +30,7 @@ public final class StorageClasses {
     private final KubernetesClient client;
     private final Map<String, String> accessModes = new HashMap<>();
 
-    /** The classes as one pass sees them. */
+    /** Creates an instance for one reconcile. */
     public StorageClasses(KubernetesClient client) {
         this.client = client;
     }
@@ -41,10 +41,10 @@ public final class StorageClasses {
     }
 
     /**
-     * The strictest way of access that the class offers: volumes of a CSI driver can be bound to one Pod, if the kubelet then
+     * Returns the strictest access mode that the class supports: ReadWriteOncePod for a CSI driver, if the kubelet then
      * still applies {@code fsGroup}.
      *
-     * @param name none for the default class
+     * @param name null for the default class
      */
     String accessMode(@Nullable String name) {
         return accessModes.computeIfAbsent(
@@ -55,7 +55,7 @@ public final class StorageClasses {
                                 : VolumeClaim.ONE_HOST);
     }
 
-    /** Whether volumes of the class surely cannot grow. */
+    /** Whether the class is known not to allow volume expansion. */
     boolean refusesGrowth(@Nullable String name) {
         return find(name)
                 .filter(found -> !Boolean.TRUE.equals(found.getAllowVolumeExpansion()))

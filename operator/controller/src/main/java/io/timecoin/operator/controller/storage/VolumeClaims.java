@@ -16,7 +16,7 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
 import java.util.Optional;
 
-/** How each masternode claims its volume. */
+/** Determines the volume claim of each masternode. */
 public final class VolumeClaims {
     private final TimeNetwork network;
     private final ClusterView cluster;
@@ -31,9 +31,9 @@ public final class VolumeClaims {
     }
 
     /**
-     * The claim of a masternode: as its StatefulSet was made, or as the spec asks for it.
+     * Returns a masternode's claim: that of its live StatefulSet, or else the one that the spec asks for.
      *
-     * @throws IncidentException if a new volume is to come from a class that does not exist
+     * @throws IncidentException if the storage class of a new volume does not exist
      */
     public VolumeClaim of(MasternodeIdentity masternode, Optional<StatefulSet> live)
             throws IncidentException {
@@ -53,7 +53,7 @@ public final class VolumeClaims {
                 reclaim.orElseGet(() -> wanted.reclaimOn(network.getSpec().chain().network())));
     }
 
-    /** The storage of a pool, while the spec has it. */
+    /** Returns a pool's storage spec; empty for a removed pool. */
     Optional<StorageSpec> find(String pool) {
         return pool(pool).map(MasternodePool::storage);
     }

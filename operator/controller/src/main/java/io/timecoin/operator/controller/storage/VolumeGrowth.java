@@ -16,15 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets volumes grow with the spec. They grow in use: it restarts nobody. */
+/** Expands volumes to the size in the spec, online and without restarting Pods. */
 public final class VolumeGrowth {
-    /** Reason of the condition where a person has to act for the volumes to grow. */
+    /** Condition reason if the expansion needs manual action. */
     public static final String REFUSED = "VolumeGrowthRefused";
 
     static final String TYPE = "VolumesMatch";
     private static final String STORAGE = "storage";
 
-    /** Status of an answer to a change that is well-formed but invalid. */
+    /** HTTP status for a change that is well-formed but invalid. */
     private static final int UNPROCESSABLE = 422;
 
     private final TimeNetwork network;
@@ -42,7 +42,7 @@ public final class VolumeGrowth {
         this.classes = classes;
     }
 
-    /** Asks for what is missing; tells whether every volume is as large as the spec asks for. */
+    /** Requests any missing expansion, and returns whether every volume has its desired size, as a condition. */
     public Finding grow() {
         VolumeClaims claims = new VolumeClaims(network, cluster, classes);
         List<PersistentVolumeClaim> all = cluster.all(PersistentVolumeClaim.class);
@@ -84,7 +84,7 @@ public final class VolumeGrowth {
         }
     }
 
-    /** Asks for the size; what speaks against it, if something does. */
+    /** Requests the size, and returns the reason if that is refused. */
     private Optional<String> refusal(PersistentVolumeClaim claim, String size) {
         String storageClass = claim.getSpec().getStorageClassName();
         if (classes.refusesGrowth(storageClass)) {
@@ -117,7 +117,7 @@ public final class VolumeGrowth {
                 "a claim asks for storage");
     }
 
-    /** What there is; until the claim is bound, what was asked for. */
+    /** Returns the claim's capacity, or its request until it is bound. */
     private static Quantity has(PersistentVolumeClaim claim) {
         return Optional.ofNullable(claim.getStatus())
                 .map(status -> status.getCapacity())

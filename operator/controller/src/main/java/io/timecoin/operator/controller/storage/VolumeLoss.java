@@ -20,7 +20,7 @@ import java.util.Optional;
  * deleted one, so each StatefulSet and its claim are marked with a shared id.
  */
 public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier applier) {
-    /** Reason of the condition {@code VolumesMatch}. */
+    /** Reason of the condition {@code VolumesMatch} while a volume is lost. */
     public static final String LOST = "VolumeLost";
 
     /**

@@ -1,4 +1,4 @@
-/** The volumes of masternodes: how they are claimed, and how they grow. */
+/** The masternodes' volumes: claims, expansion, retention and detection of loss. */
 @NullMarked
 package io.timecoin.operator.controller.storage;
 
