@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The recoveries that a node's owner accepts: those of the setting, and those of the list beside the peers file. */
+/** Tracks the recoveries that the node's owner accepts: from the setting and from a file beside the peers file. */
 final class AcceptedRecoveries {
 
     private static final Logger LOG = LoggerFactory.getLogger("recovery");
 
-    /** Between two polls: small beside the minute that a kubelet may take to update a mounted ConfigMap. */
+    /** Short compared with the minute that a kubelet may take to update a mounted ConfigMap. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** The longest list that a TimeNetwork can hold fits twice. */
+    /** Twice the size of the longest list that a TimeNetwork can hold. */
     private static final int MAX_FILE_BYTES = 128 * 1_024;
 
     private final NodeConfig config;
@@ -31,7 +31,7 @@ final class AcceptedRecoveries {
         this.current = load();
     }
 
-    /** @throws BadConfiguration if the list exists and cannot be used */
+    /** @throws BadConfiguration if the list exists but is invalid or unreadable */
     static AcceptedRecoveries read(NodeConfig config) throws BadConfiguration {
         return new AcceptedRecoveries(config);
     }
@@ -63,11 +63,11 @@ final class AcceptedRecoveries {
                 }
             }
         } catch (InterruptedException stopped) {
-            // The node stops.
+            // The node is shutting down.
         }
     }
 
-    /** The new list, if it has changed. */
+    /** Reads the list again, and returns it if it has changed. */
     Optional<List<RecoveryId>> reload() throws BadConfiguration {
         List<RecoveryId> loaded = load();
         if (loaded.equals(current)) {

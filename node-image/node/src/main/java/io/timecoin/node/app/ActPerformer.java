@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Does what others notice: on sockets, in the log, in the metrics, to subscribers. The owner thread calls it, so nothing
- * here waits.
+ * Performs the core's externally visible effects: socket writes, log lines, metrics and client notifications. It runs
+ * on the event loop, so it must not block.
  */
 record ActPerformer(
         SocketActs sockets,

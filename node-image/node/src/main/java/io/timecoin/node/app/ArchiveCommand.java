@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code time-node archive}: a backup for which no masternode's disk or key is needed. */
+/** {@code time-node archive}: creates a backup from peers, without any masternode's disk or key. */
 @Command(
         name = "archive",
         description = {
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true)
 final class ArchiveCommand implements Callable<Integer> {
-    /** Without a new block: several dials of every peer fit in. */
+    /** Maximum time without a new block; long enough to dial every peer several times. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @Mixin private ConfigOptions options = new ConfigOptions();

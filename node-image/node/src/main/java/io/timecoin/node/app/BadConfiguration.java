@@ -3,7 +3,7 @@ package io.timecoin.node.app;
 import java.io.Serial;
 import java.util.List;
 
-/** The configuration cannot be used; holds every problem found, each with its place and the allowed values. */
+/** Signals an invalid configuration. The message lists every problem with its location and the allowed values. */
 public final class BadConfiguration extends Exception {
     @Serial private static final long serialVersionUID = 1L;
 

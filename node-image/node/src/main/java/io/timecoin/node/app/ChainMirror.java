@@ -15,16 +15,17 @@ import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node that is no masternode, and runs just until it has the chain of its peers. */
+/** Runs a temporary full node until it has synced the chain from its peers. */
 record ChainMirror(NodeSetup setup) {
     private static final Logger LOG = LoggerFactory.getLogger("node");
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
 
-    /** The mirror in a directory, with the network and the peers of another node. */
+    /** Opens the mirror in a directory, using the network and the peers of another node's configuration. */
     static ChainMirror open(NodeConfig other, Path directory)
             throws BadConfiguration, IOException, InterruptedException {
         NodeConfig config = other.ofMirror(Files.createDirectories(directory));
-        // This key owns nothing, and network shares and Kubernetes volumes impose their own modes.
+        // This key owns nothing, and network shares and Kubernetes volumes impose their own file
+        // modes.
         Bytes key =
                 Files.exists(config.keyFile())
                         ? KeyFile.readUnprotected(config.keyFile())
@@ -35,10 +36,10 @@ record ChainMirror(NodeSetup setup) {
     }
 
     /**
-     * Fetches what is missing, and returns the height reached. A mirror of a branch that the network has dropped is deleted and
-     * fetched again.
+     * Syncs the missing blocks and returns the height reached. A mirror that is on a branch the network has abandoned
+     * is deleted and synced again.
      *
-     * @throws IOException if no block comes for as long as the patience; what was fetched stays
+     * @throws IOException if no block arrives within the timeout; blocks already fetched are kept
      */
     long catchUp(Duration patience) throws IOException, InterruptedException {
         NodeStatus status = run(patience);
@@ -76,7 +77,7 @@ record ChainMirror(NodeSetup setup) {
         }
     }
 
-    /** Stops the node when it is through or stuck, and returns what it said last. */
+    /** Stops the node once it has caught up, conflicts with its peers or stalls, and returns its last status. */
     private static NodeStatus watch(Node node, Duration patience) throws InterruptedException {
         try {
             NodeStatus status = status(node, patience);
@@ -110,7 +111,7 @@ record ChainMirror(NodeSetup setup) {
         }
     }
 
-    /** A node is ready also while no peer has told its height yet. Most must have, so that one liar holds up nothing. */
+    /** Readiness is also true before peers report a height. Requires a majority, so one liar cannot stall it. */
     private static boolean hasCaughtUp(NodeStatus status) {
         long reached =
                 status.peers().stream()

@@ -3,11 +3,11 @@ package io.timecoin.node.app;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** What was opened so far, to be closed in reverse, also when opening the next fails. */
+/** Closes resources in the reverse order of opening, also when startup fails halfway. */
 final class CloseStack implements AutoCloseable {
     private final Deque<Runnable> closers = new ArrayDeque<>();
 
-    /** Notes how to close what was opened last. */
+    /** Registers the action that closes the most recently opened resource. */
     void onClose(Runnable closer) {
         closers.push(closer);
     }

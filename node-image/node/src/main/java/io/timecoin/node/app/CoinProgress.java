@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongSupplier;
 
-/** Takes the part of all coins that is done, from 0 to 1, and tells it now and then with the time that is left. */
+/** Periodically prints the progress (0 to 1) of a scan of the UTXO set, with the estimated time remaining. */
 final class CoinProgress implements DoubleConsumer {
-    /** Short work says nothing. */
+    /** A scan shorter than this prints nothing. */
     private static final Duration TELL_EVERY = Duration.ofSeconds(3);
 
     private final Consumer<String> lines;

@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code time-node config check}: tells everything that is wrong with a configuration. */
+/** {@code time-node config check}: validates a configuration and reports its problems. */
 @Command(
         name = "config",
         description = "Inspect the configuration.",

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** The options by which every command finds the configuration. */
+/** Defines the {@code --config} and {@code --set} options that the commands share. */
 final class ConfigOptions {
     @Option(
             names = "--config",
@@ -24,7 +24,7 @@ final class ConfigOptions {
         return file;
     }
 
-    /** The configuration of file, environment and options. */
+    /** Reads the configuration from the file, the environment and these options. */
     NodeConfig read() throws BadConfiguration {
         return ConfigReader.read(file, System.getenv(), settings);
     }

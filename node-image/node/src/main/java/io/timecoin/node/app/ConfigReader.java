@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
-/** Reads and checks the configuration: file, over it environment, over it flags. */
+/** Reads and validates the configuration. Flags override the environment, which overrides the file. */
 public final class ConfigReader {
-    /** Where the image expects the file. */
+    /** Default location of the file in the container image. */
     public static final Path DEFAULT_FILE = Path.of("/etc/time/node.yaml");
 
     static final Path DEFAULT_GENESIS = Path.of(Setting.GENESIS_FILE.standard());
 
-    /** As Kubernetes names Pods, so that a name can be part of one. */
+    /** Follows the Kubernetes rules for Pod names, so that a node name can be part of one. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?");
 
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
@@ -52,8 +52,8 @@ public final class ConfigReader {
     /**
      * Reads the configuration.
      *
-     * @param environment all variables, see {@link Setting#variable}; those of other programs are let be
-     * @param flags text by key, as after {@code --set}
+     * @param environment all variables, see {@link Setting#variable}; those of other programs are ignored
+     * @param flags the {@code --set} values by key
      * @throws BadConfiguration with every problem found
      */
     public static NodeConfig read(
@@ -180,7 +180,7 @@ public final class ConfigReader {
                 value(Setting.LOG_LEVEL, text -> constant(Level.values(), text)));
     }
 
-    /** As protocol.md, Connections has them. */
+    /** Reads the connection timeouts (protocol.md, Connections). */
     private NodeConfig.PeerTimes peerTimes() {
         NodeConfig.PeerTimes times =
                 new NodeConfig.PeerTimes(
@@ -221,7 +221,7 @@ public final class ConfigReader {
                 .flatMap(text -> problems.parse(text.place(), text.text(), parser));
     }
 
-    /** A path; {@code ~} is the home folder, as in a shell. */
+    /** Parses a path, expanding a leading {@code ~} to the home directory. */
     private Path path(String text) {
         boolean atHome = text.equals("~") || text.startsWith("~/");
         try {
@@ -273,7 +273,7 @@ public final class ConfigReader {
         return Integer.parseInt(digits);
     }
 
-    /** YAML lets people write 100_000. */
+    /** YAML allows digit separators, as in 100_000. */
     private static String withoutSeparators(String number) {
         return number.replace("_", "");
     }
@@ -285,7 +285,7 @@ public final class ConfigReader {
                 return blocks;
             }
         } catch (NumberFormatException notANumber) {
-            // Said below.
+            // Reported below.
         }
         throw new IllegalArgumentException(
                 "\"" + text + "\" is not a number of blocks from " + Housekeeping.MIN_KEPT + " on");

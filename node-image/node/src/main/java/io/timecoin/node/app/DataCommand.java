@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What the commands about the data on disk have in common: the configuration says where they are and whose. */
+/** Base class of the commands that work on the data directory named by the configuration. */
 abstract class DataCommand implements Callable<Integer> {
     @Mixin private ConfigOptions options = new ConfigOptions();
 
@@ -27,24 +27,24 @@ abstract class DataCommand implements Callable<Integer> {
         return NodeExitCode.STOPPED;
     }
 
-    /** Reads what the configuration names. */
+    /** Loads the files that the configuration refers to. */
     NodeSetup setUp(NodeConfig config) throws Exception {
         return NodeSetup.read(config);
     }
 
-    /** Tells people how far work on all coins is. */
+    /** Returns a callback that prints the progress of a UTXO set scan to standard error. */
     DoubleConsumer progress() {
         return new CoinProgress(spec.commandLine().getErr()::println, System::nanoTime);
     }
 
-    /** Does the work and tells in a sentence what was done. */
+    /** Runs the command and returns a one-line summary. */
     abstract String work(NodeSetup setup, Path directory);
 
     private void say(String text) {
         spec.commandLine().getOut().println(text);
     }
 
-    /** {@code time-node backup}: copies the chain. */
+    /** {@code time-node backup}: copies the chain and verifies the copy. */
     @Command(
             name = "backup",
             description = {
@@ -63,7 +63,7 @@ abstract class DataCommand implements Callable<Integer> {
         }
     }
 
-    /** {@code time-node restore}: goes on from a copy of the chain. */
+    /** {@code time-node restore}: replaces a stopped node's data with a backup. */
     @Command(
             name = "restore",
             description = {
@@ -87,7 +87,7 @@ abstract class DataCommand implements Callable<Integer> {
                         "Continue the chain from the backup, losing later blocks. Use this only if all masternodes lost their data and all restore the same backup; otherwise the key may double-sign.")
         private boolean rewind;
 
-        /** A node that has joined a chain lost the genesis with its data. */
+        /** A node that joined by genesis hash lost the genesis with its data, so it is fetched first. */
         @Override
         NodeSetup setUp(NodeConfig config) throws Exception {
             GenesisFetch.ensure(config, LoopClock.system());
@@ -117,7 +117,7 @@ abstract class DataCommand implements Callable<Integer> {
         }
     }
 
-    /** {@code time-node verify}: reads all data of a stopped node. */
+    /** {@code time-node verify}: checks the integrity of a stopped node's data. */
     @Command(
             name = "verify",
             description = "Verify the checksums, hashes and block links of a stopped node's data.",
@@ -131,7 +131,7 @@ abstract class DataCommand implements Callable<Integer> {
         }
     }
 
-    /** {@code time-node rebuild}: makes the state of a stopped node anew from its blocks. */
+    /** {@code time-node rebuild}: rebuilds a stopped node's state from its blocks. */
     @Command(
             name = "rebuild",
             description = {
@@ -149,7 +149,7 @@ abstract class DataCommand implements Callable<Integer> {
         }
     }
 
-    /** {@code time-node resync}: begins anew where data are damaged. */
+    /** {@code time-node resync}: moves damaged data aside so that the node syncs from scratch. */
     @Command(
             name = "resync",
             description = {
@@ -167,7 +167,7 @@ abstract class DataCommand implements Callable<Integer> {
         }
     }
 
-    /** The option of commands that put other data in the place of those that tell what the key has signed. */
+    /** The {@code --forget-votes} option of the commands that replace the data holding the signing record. */
     static final class ForgetVotes {
         @Option(
                 names = "--forget-votes",

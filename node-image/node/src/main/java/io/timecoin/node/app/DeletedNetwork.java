@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * How a masternode on Kubernetes hears that its network was deleted: the names of all its peers are gone. A Pod that is on
- * its way out is told nothing else, not even that it has less time, and the masternodes would wait for each other.
+ * Detects on Kubernetes that the network was deleted: no peer's DNS name resolves. A terminating Pod gets no other
+ * signal, not even of a shortened grace period, and the masternodes would otherwise wait for each other.
  *
- * @param isKnown whether a host name has an address
+ * @param isKnown whether a host name resolves
  */
 record DeletedNetwork(NodeConfig.Peers peers, Predicate<String> isKnown) {
-    /** Every cluster knows it, unless nobody answers for names. */
+    /** Resolves in every cluster, unless DNS is down. */
     static final String ALWAYS_KNOWN = "kubernetes.default.svc";
 
-    /** With the names that this host can look up. */
+    /** Uses the system resolver. */
     DeletedNetwork(NodeConfig.Peers peers) {
         this(peers, DeletedNetwork::hasAddress);
     }
 
-    /** @throws BadConfiguration if the list of peers cannot be read */
+    /** @throws BadConfiguration if the peer list cannot be read */
     boolean isOurs() throws BadConfiguration {
         if (!isKnown.test(ALWAYS_KNOWN)) {
             return false;

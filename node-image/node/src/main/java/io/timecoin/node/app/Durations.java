@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Lengths of time as people and Kubernetes write them: {@code 600ms}, {@code 10s}, {@code 1m30s}, {@code 1.5 h}. */
+/** Parses Kubernetes-style durations: {@code 600ms}, {@code 10s}, {@code 1m30s}, {@code 1.5 h}. */
 final class Durations {
     private static final Pattern PART =
             Pattern.compile("([0-9]{1,9}(?:[.][0-9]{1,3})?) ?(ms|s|m|h) ?");
@@ -15,9 +15,9 @@ final class Durations {
     private Durations() {}
 
     /**
-     * Parses a length of time above zero, in whole milliseconds.
+     * Parses a positive duration, truncated to milliseconds.
      *
-     * @throws IllegalArgumentException for anything else, with the allowed form
+     * @throws IllegalArgumentException for any other text; the message shows the expected format
      */
     static Duration parse(String text) {
         if (!FORM.matcher(text).matches()) {

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The masternodes that this node's owner endorses for a seat: a YAML list of {@code {id, name}}, of which the name is only
- * a reminder. The file may change while the node runs; without it nobody is endorsed.
+ * Reads the masternodes that this node's owner endorses for a seat: a YAML list of {@code {id, name}}, where the name
+ * is informational. The file may change at runtime; a missing file means no endorsements.
  */
 final class EndorsementsFile {
-    /** Its default name, so that a platform can write it without a setting that older nodes refuse. */
+    /** The default file name, which lets a platform write the file without a setting that older nodes reject. */
     static final String NAME = "endorsed.yaml";
 
     private final Path path;
@@ -23,9 +23,9 @@ final class EndorsementsFile {
     }
 
     /**
-     * The list, if the file has changed since the last call.
+     * Returns the list if the file has changed since the last call.
      *
-     * @throws BadConfiguration if the file cannot be used; thrown once for each version of the file
+     * @throws BadConfiguration if the file is invalid or unreadable; thrown once for each version of the file
      */
     Optional<Set<NodeId>> readIfChanged() throws BadConfiguration {
         FileVersion version = FileVersion.of(path);

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Polls the list of endorsements and tells the node when it has changed. */
+/** Polls the endorsements file and passes changes to the event loop. */
 final class EndorsementsWatch {
     private static final Logger LOG = LoggerFactory.getLogger("chain");
 
@@ -32,7 +32,7 @@ final class EndorsementsWatch {
                 Thread.sleep(PeersWatch.INTERVAL);
             }
         } catch (InterruptedException stopped) {
-            // The node stops.
+            // The node is shutting down.
         }
     }
 

@@ -19,18 +19,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the node's state machine: the one thread in {@link #run} owns it, and everybody else leaves events and
- * questions in the inbox. A tick takes what waits there, writes all that is to be stored in one synced batch, and only
- * then sends.
+ * Drives the node's state machine on the single thread that calls {@link #run}. Other threads queue events and queries
+ * in the inbox. Each tick drains queued entries, writes their effects in one synced batch, and only then sends.
  */
 final class EventLoop {
-    /** Events of one tick, so that one disk write serves many and yet none waits long for it. */
+    /** Maximum entries per tick: one disk write covers many events, yet none waits long for it. */
     static final int TICK_EVENTS = 256;
 
-    /** Work of one tick, but for its last event: all that the tick sends waits for its end, votes for blocks too. */
+    /** A tick takes no further entry after this time, because its messages, votes included, wait for its end. */
     static final Duration TICK_TIME = Duration.ofMillis(50);
 
-    /** Longest sleep of an idle loop; nothing depends on waking up. */
+    /** Longest wait of an idle loop; nothing depends on this wake-up. */
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     private final Timers<NodeTimer> timers = new Timers<>();
@@ -42,24 +41,24 @@ final class EventLoop {
     private volatile boolean stopping;
     private Ending ending = Ending.STOPPED;
 
-    /** What the loop drives: {@code NodeCore::step}, or a scripted one in tests. */
+    /** The state machine that the loop drives: {@code NodeCore::step}, or a stub in tests. */
     @FunctionalInterface
     interface StateMachine {
-        /** Takes in one event and tells what is to be done, in order. */
+        /** Handles one event and returns its effects in order. */
         List<NodeEffect> step(NodeEvent event, Instant now);
     }
 
-    /** Why {@link #run} has ended. */
+    /** The reason that {@link #run} returned. */
     enum Ending {
-        /** Somebody wants the node to stop. */
+        /** A stop was requested. */
         STOPPED,
-        /** What follows from the blocks is to be made anew, which the next opening of the store does. */
+        /** The state derived from the blocks must be rebuilt, which happens when the store is next opened. */
         REBUILD
     }
 
     /**
-     * @param store writes a batch so that it is on disk when the call returns
-     * @param acts does what others notice, all of a tick at once and in order
+     * @param store writes a batch and returns once it is on disk
+     * @param acts performs the externally visible effects of a tick, together and in order
      */
     EventLoop(
             StateMachine machine,
@@ -75,10 +74,10 @@ final class EventLoop {
     }
 
     /**
-     * Answers a question on the owner thread, after the writes of its tick, so that what it tells is on disk. For any
-     * other thread.
+     * Runs a query on the event loop after its tick's writes, so that the result reflects only durable state. Must be
+     * called from another thread.
      *
-     * @throws TimeoutException if the loop did not come to it in time, or has stopped
+     * @throws TimeoutException if the loop did not run the query in time, or has stopped
      */
     <T> T ask(Supplier<T> question, Duration atMost) throws InterruptedException, TimeoutException {
         FutureTask<T> task = new FutureTask<>(question::get);
@@ -93,26 +92,26 @@ final class EventLoop {
     }
 
     /**
-     * Ends {@link #run} when the chain can spare this node; any thread may call it, again with less time.
+     * Ends {@link #run} once the quorum can tolerate losing this node. Thread-safe; a later call may shorten the wait.
      *
-     * @param grace after this time it ends in any case
+     * @param grace the time after which the loop ends regardless
      */
     void tellToStop(Duration grace) {
         inbox.add(new NodeEvent.ToldToStop(grace));
     }
 
-    /** Ends {@link #run} after the tick at work. Events that still wait are dropped: peers send them again. */
+    /** Ends {@link #run} after the current tick. Queued events are dropped; peers resend them. */
     void stop() {
         stopping = true;
-        // An idle loop looks up.
+        // Wakes an idle loop.
         inbox.add(new FutureTask<>(() -> {}, true));
     }
 
     /**
-     * Runs on the calling thread, which owns the state machine from now on, until {@link #stop} or until its data are
-     * to be made anew.
+     * Runs the loop on the calling thread, which then owns the state machine, until {@link #stop} is called or the
+     * state must be rebuilt.
      *
-     * @throws StoreRefused when a batch cannot be written: nothing that depends on it was sent
+     * @throws StoreRefused if a batch cannot be written; no message that depends on it was sent
      */
     Ending run() throws InterruptedException {
         perform(machine.step(new NodeEvent.Started(), clock.now()));
@@ -123,7 +122,7 @@ final class EventLoop {
         return ending;
     }
 
-    /** @param first null when a timer was due first */
+    /** @param first null if a timer became due before any entry arrived */
     private void tick(Inbox.@Nullable Entry first) {
         List<NodeEffect> effects = new ArrayList<>();
         List<FutureTask<?>> questions = new ArrayList<>();
@@ -147,7 +146,7 @@ final class EventLoop {
         questions.forEach(FutureTask::run);
     }
 
-    /** Adds the effects of an event. With a committed block all are performed at once: the next event reads it from the store. */
+    /** Collects an event's effects. A block commit performs them at once: the next event reads it from the store. */
     private void step(NodeEvent event, List<NodeEffect> effects) {
         List<NodeEffect> following = machine.step(event, clock.now());
         effects.addAll(following);
@@ -166,7 +165,7 @@ final class EventLoop {
         return false;
     }
 
-    /** Persist, then send (consensus.md, Blocks): nothing leaves before all that its tick stores is on disk. */
+    /** Persists, then sends (consensus.md, Blocks): no message leaves before the tick's writes are on disk. */
     private void perform(List<NodeEffect> effects) {
         List<Write> batch = NodeEffect.writes(effects);
         if (!batch.isEmpty()) {

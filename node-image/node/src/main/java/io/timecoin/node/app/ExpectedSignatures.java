@@ -12,11 +12,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Has other threads check the signatures that the owner thread will ask for, which is most of the work of a sync. What
- * nobody has begun when the owner asks, it checks itself.
+ * Verifies signatures on worker threads before the event loop needs them, which is most of the work of a sync. The
+ * event loop itself verifies any signature that no worker has started on.
  */
 final class ExpectedSignatures implements SignatureVerifier {
-    /** Signatures remembered at once, the newest: those of a few answers with blocks. */
+    /** Number of most recent signatures cached: enough for a few block responses. */
     static final int MOST = 2_048;
 
     private final SignatureVerifier verifier;
@@ -25,9 +25,9 @@ final class ExpectedSignatures implements SignatureVerifier {
     private final Map<Asked, Check> expected = new BoundedMap<>(MOST);
 
     /**
-     * Nothing is expected yet.
+     * Creates a verifier with an empty cache.
      *
-     * @param verifier is used by several threads
+     * @param verifier must be thread-safe
      */
     ExpectedSignatures(SignatureVerifier verifier, Executor workers) {
         this.verifier = verifier;
@@ -35,14 +35,14 @@ final class ExpectedSignatures implements SignatureVerifier {
     }
 
     private record Asked(PublicKey key, Bytes message, Signature signature) {
-        /** A signature is of one key and one message, as a rule. */
+        /** The signature alone suffices: it normally identifies the key and the message. */
         @Override
         public int hashCode() {
             return signature.hashCode();
         }
     }
 
-    /** One check, made once, by who comes first. */
+    /** A verification that runs once, on the first thread to reach it. */
     private final class Check implements Runnable {
         private final Asked asked;
         private final AtomicBoolean begun = new AtomicBoolean();
@@ -78,7 +78,7 @@ final class ExpectedSignatures implements SignatureVerifier {
         return check.get().result.join();
     }
 
-    /** False for one that is expected already. */
+    /** Returns false if the signature is already cached. */
     private synchronized boolean remember(Check check) {
         return expected.putIfAbsent(check.asked, check) == null;
     }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * Tells versions of a file apart without reading it. Files are polled, not watched: Kubernetes replaces a mounted file by
- * moving links, which a watch does not see.
+ * Identifies a version of a file by its metadata. Files are polled rather than watched because Kubernetes updates a
+ * mounted file by swapping symlinks, which a file watch misses.
  */
 record FileVersion(String stamp) {
     static final FileVersion MISSING = new FileVersion("missing");

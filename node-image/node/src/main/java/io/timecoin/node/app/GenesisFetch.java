@@ -19,13 +19,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node does before its first start where it knows the hash of its genesis only: it asks its peers for the text. */
+/** Fetches the genesis from peers before the first start of a node that knows only its hash. */
 final class GenesisFetch {
     private static final Logger LOG = LoggerFactory.getLogger("node");
 
     private GenesisFetch() {}
 
-    /** Returns when the genesis is on disk, at once where it is; as long as no peer tells it, the node waits. */
+    /** Returns once the genesis is on disk. If it is missing, blocks until a peer supplies it. */
     static void ensure(NodeConfig config, LoopClock clock)
             throws BadConfiguration, IOException, InterruptedException {
         if (KnownGenesis.find(config).isEmpty()) {
@@ -33,7 +33,7 @@ final class GenesisFetch {
         }
     }
 
-    /** The same, for a caller that has read the node's files itself. */
+    /** Does the same for a caller that has already loaded the node's files. */
     static void ensure(NodeConfig config, SetupFiles files, LoopClock clock)
             throws BadConfiguration, IOException, InterruptedException {
         if (KnownGenesis.find(config).isPresent()) {

@@ -12,20 +12,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The settings that were given, as text: the file's, over them the environment's, over them the flags'. */
+/** Collects the unparsed settings. Flags override the environment, which overrides the file. */
 final class GivenSettings {
-    /**
-     * What Kubernetes puts into the environment for a Service called {@code time-…}; it is nobody's mistake, so it is
-     * not reported.
-     */
+    /** Variables that Kubernetes injects for a Service named {@code time-…}; they are not reported as typos. */
     private static final Pattern SERVICE_LINK =
             Pattern.compile("TIME_.*_(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT(_\\d+_(TCP|UDP).*)?)");
 
-    /** No other program has variables with such names, as one may have {@code TIME_ZONE} or {@code TIME_SYNC_SERVER}. */
+    /** Prefixes that no other program uses, unlike those of {@code TIME_ZONE} or {@code TIME_SYNC_SERVER}. */
     private static final List<String> OWN_SECTIONS =
             List.of("TIME_P2P_", "TIME_RPC_", "TIME_CONSENSUS_");
 
-    /** What {@code time-cli} reads. */
+    /** Variables that {@code time-cli} reads. */
     private static final Set<String> OF_CLIENTS =
             Set.of("TIME_RPC_URL", "TIME_RPC_COOKIE", "TIME_RPC_CA");
 
@@ -39,9 +36,9 @@ final class GivenSettings {
     private String commit = "unknown";
 
     /**
-     * One setting's text.
+     * The unparsed value of one setting.
      *
-     * @param place where it stands, for messages
+     * @param place where it was set, for error messages
      */
     record Given(String place, String text) {}
 
@@ -89,7 +86,7 @@ final class GivenSettings {
         }
     }
 
-    /** A list in the form that the environment and flags give it. */
+    /** Converts a YAML list to the comma-separated form of variables and flags. */
     private static String joined(JsonNode list) {
         return list.valueStream().map(JsonNode::asText).collect(Collectors.joining(","));
     }
@@ -127,7 +124,7 @@ final class GivenSettings {
                                                         "unknown; do you mean " + meant + "?")));
     }
 
-    /** Our variables that one may be a slip for; nothing for a variable of another program. */
+    /** Suggests the node's variables that a name may be a typo of; empty for another program's variable. */
     private static Optional<String> meantBy(String variable) {
         List<String> ours = Setting.variables();
         return NearName.of(variable, ours)

@@ -9,26 +9,26 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for the owner thread. It is bounded by its sources: when much waits, sockets are not read until little does,
- * and questions wait in turn with their callers.
+ * Queues events and queries for the event loop. Backpressure bounds it: socket reads pause between a high and a low
+ * watermark, and each query blocks its caller.
  */
 final class Inbox {
-    /** Entries at which reading pauses: about half a second of work. */
+    /** Queue size at which socket reads pause: about half a second of work. */
     static final int PAUSE_AT = 4_096;
 
-    /** Entries at which reading goes on, far enough below that it does not flutter. */
+    /** Queue size at which reads resume, low enough to prevent flapping. */
     static final int RESUME_AT = 1_024;
 
-    /** One thing to do for the owner. */
+    /** A unit of work for the event loop. */
     sealed interface Entry {
         /**
-         * Something happened.
+         * An event for the state machine.
          *
-         * @param handled to be run by the owner when it has dealt with the event
+         * @param handled run by the event loop after it has processed the event
          */
         record Event(NodeEvent event, Runnable handled) implements Entry {}
 
-        /** Is run by the owner, which tells whoever waits for it. */
+        /** A query that the event loop runs for a waiting caller. */
         record Question(FutureTask<?> task) implements Entry {}
     }
 
@@ -39,23 +39,23 @@ final class Inbox {
     private final Runnable resume;
     private boolean paused;
 
-    /** Both are called under a lock and return at once. */
+    /** Both callbacks run under a lock and must not block. */
     Inbox(Runnable pause, Runnable resume) {
         this.pause = pause;
         this.resume = resume;
     }
 
-    /** Never waits: what was read from a socket is always taken. */
+    /** Never blocks: data already read from a socket is always accepted. */
     void add(NodeEvent event) {
         add(event, () -> {});
     }
 
-    /** Never waits; the owner runs the action when it has dealt with the event. */
+    /** Never blocks; the event loop runs the callback after it has processed the event. */
     void add(NodeEvent event, Runnable handled) {
         add(new Entry.Event(event, handled));
     }
 
-    /** Never waits. */
+    /** Never blocks. */
     void add(FutureTask<?> question) {
         add(new Entry.Question(question));
     }
@@ -67,23 +67,22 @@ final class Inbox {
         }
     }
 
-    /** How many entries wait. */
     int size() {
         return queue.size();
     }
 
-    /** How long the oldest entry has waited. It also grows while the owner thread hangs. */
+    /** Returns how long the oldest entry has waited. It keeps growing while the event loop is stuck. */
     Duration delay() {
         Queued oldest = queue.peek();
         return Duration.ofNanos(oldest == null ? 0 : System.nanoTime() - oldest.sinceNanos());
     }
 
-    /** The next entry, or null if there is none now. */
+    /** Returns the next entry, or null if the queue is empty. */
     @Nullable Entry poll() {
         return taken(queue.poll());
     }
 
-    /** The next entry, or null if none comes in time. */
+    /** Returns the next entry, or null on timeout. */
     @Nullable Entry poll(long nanos) throws InterruptedException {
         return taken(queue.poll(nanos, TimeUnit.NANOSECONDS));
     }
@@ -95,7 +94,7 @@ final class Inbox {
         return queued == null ? null : queued.entry();
     }
 
-    /** Pauses or resumes as the length now asks for; one thread at a time, so that the last order is the right one. */
+    /** Pauses or resumes reads to match the queue size. Synchronized so that the last callback is the right one. */
     private synchronized void adjust() {
         int size = queue.size();
         if (!paused && size >= PAUSE_AT) {

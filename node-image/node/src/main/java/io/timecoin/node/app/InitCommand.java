@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code time-node init}: makes what a node needs before its first start. */
+/** {@code time-node init}: creates the configuration and the key of a new node. */
 @Command(
         name = "init",
         description = {
@@ -185,7 +185,7 @@ final class InitCommand implements Callable<Integer> {
         return new NewNode.Chain.Known(genesis);
     }
 
-    /** The first part of the host's name, as far as a node may have it. */
+    /** Returns the first label of the host name, with characters that a node name forbids replaced. */
     private static String hostName() {
         try {
             String host = InetAddress.getLocalHost().getHostName().toLowerCase(Locale.ROOT);

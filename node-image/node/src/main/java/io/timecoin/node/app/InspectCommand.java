@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code time-node inspect}: tells what a data directory holds. */
+/** {@code time-node inspect}: prints a summary of a data directory. */
 @Command(
         name = "inspect",
         description = "Describe a data directory or a backup. The node may keep running.",

@@ -16,15 +16,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Set;
 
-/** A masternode's private key on disk: written as PKCS#8 in PEM, and read in each form that {@link PrivateKeyText} knows. */
+/** Writes a masternode's private key as PKCS#8 PEM, and reads it in any format that {@link PrivateKeyText} supports. */
 public final class KeyFile {
-    /** Bytes; a key takes 119. */
+    /** In bytes; a PEM key takes 119. */
     private static final int MAX_SIZE = 4_096;
 
     private static final Set<PosixFilePermission> OWNER_ONLY =
             PosixFilePermissions.fromString("rw-------");
 
-    /** Nobody else may change the key, and only the group may read it: so Kubernetes mounts Secrets for a Pod. */
+    /** Group read access is allowed, because Kubernetes mounts Secrets that way. */
     private static final Set<PosixFilePermission> TOO_OPEN =
             Set.of(
                     PosixFilePermission.GROUP_WRITE,
@@ -37,13 +37,13 @@ public final class KeyFile {
      * Reads the private key.
      *
      * @return its 32 bytes
-     * @throws BadConfiguration if the file is missing, open to others or holds something else
+     * @throws BadConfiguration if the file is missing, accessible to other users or not a key
      */
     public static Bytes read(Path file) throws BadConfiguration {
         return read(file, true);
     }
 
-    /** Reads a key that protects nothing, whoever else may read it; see {@link #read(Path)}. */
+    /** Reads a key that protects nothing, without the permission check of {@link #read(Path)}. */
     static Bytes readUnprotected(Path file) throws BadConfiguration {
         return read(file, false);
     }

@@ -15,14 +15,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code time-node keys}: makes masternode keys and shows whose they are. */
+/** {@code time-node keys}: generates masternode keys and prints their public identity. */
 @Command(
         name = "keys",
         description = "Generate and show masternode keys (Ed25519, PKCS#8 in PEM).",
         mixinStandardHelpOptions = true,
         subcommands = {KeysCommand.Generate.class, KeysCommand.Show.class})
 final class KeysCommand {
-    /** What both commands take and print. */
+    /** The options and the output that both subcommands share. */
     abstract static class OfFile implements Callable<Integer> {
         @Parameters(paramLabel = "FILE", description = "The key file.")
         private Path file = Path.of("key.pem");

@@ -12,21 +12,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
-/** The text of a network's genesis on this disk. */
+/** Loads and stores a node's local copy of the genesis. */
 final class KnownGenesis {
-    /** Bytes; a genesis of thousands of members fits. */
+    /** In bytes; enough for a genesis with thousands of members. */
     private static final int MAX_SIZE = 16 << 20;
 
-    /** In the data folder: what peers have told. */
+    /** The file in the data directory that caches a genesis fetched from peers. */
     private static final String TOLD = "genesis.json";
 
     private KnownGenesis() {}
 
     /**
-     * The genesis of a node, from the file that its configuration names or from what peers told it earlier.
+     * Loads the genesis from the configured file, or from the copy fetched from peers earlier.
      *
-     * @return nothing where the node knows the hash alone, and can ask its peers
-     * @throws BadConfiguration if it knows neither, or the file has another hash
+     * @return empty if the node knows only the hash and must ask its peers
+     * @throws BadConfiguration if it has neither file nor hash, or the file does not match the hash
      */
     static Optional<Genesis> find(NodeConfig config) throws BadConfiguration {
         if (config.genesisHash().isEmpty()) {
@@ -45,7 +45,7 @@ final class KnownGenesis {
         return Optional.of(genesis);
     }
 
-    /** What peers told can be asked for again: a file that is damaged, or of another network, is none. */
+    /** A cached copy that is corrupt or of another network is ignored, because it can be fetched again. */
     private static Optional<Genesis> told(NodeConfig config, Hash hash) {
         try {
             return Optional.of(read(config.dataDir().resolve(TOLD)))
@@ -55,7 +55,7 @@ final class KnownGenesis {
         }
     }
 
-    /** Keeps what peers told. */
+    /** Caches a genesis fetched from peers in the data directory. */
     static void keep(NodeConfig config, Genesis genesis) throws IOException {
         Path file = Files.createDirectories(config.dataDir()).resolve(TOLD);
         Path unfinished = file.resolveSibling(TOLD + ".new");
@@ -63,7 +63,7 @@ final class KnownGenesis {
         Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Reads the settings of a network: as a file of their own, or as a node tells them ({@code get-genesis -o json}). */
+    /** Reads a genesis file: either the bare settings or the output of {@code get-genesis -o json}. */
     static Genesis read(Path file) throws BadConfiguration {
         try {
             return Genesis.parse(settings(TextFile.read(file, MAX_SIZE)));
@@ -85,7 +85,7 @@ final class KnownGenesis {
             JsonNode told = Json.parse(text).path("settings");
             return told.isObject() ? told.toString() : text;
         } catch (JsonProcessingException e) {
-            // What is wrong with it is told by whoever reads the settings.
+            // The genesis parser reports the error.
             return text;
         }
     }

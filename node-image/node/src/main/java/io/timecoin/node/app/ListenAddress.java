@@ -4,10 +4,10 @@ import io.timecoin.node.address.PeerAddress;
 import java.net.InetSocketAddress;
 
 /**
- * Where a server of this node accepts connections.
+ * The address on which one of the node's servers listens.
  *
- * @param host a name or an IP address literal of this machine
- * @param port 1 to 65535, or 0 for any free one
+ * @param host a local host name or IP address literal
+ * @param port 1 to 65535, or 0 for an ephemeral port
  */
 public record ListenAddress(String host, int port) {
     /**
@@ -24,7 +24,7 @@ public record ListenAddress(String host, int port) {
         return new ListenAddress(address.host(), address.port());
     }
 
-    /** For sockets; a name is looked up. */
+    /** Converts to a socket address, resolving a host name. */
     InetSocketAddress toSocket() {
         return new InetSocketAddress(host, port);
     }

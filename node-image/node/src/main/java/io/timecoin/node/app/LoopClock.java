@@ -2,14 +2,14 @@ package io.timecoin.node.app;
 
 import java.time.Instant;
 
-/** The two clocks of the loop: the time of day for slots, and one that never jumps for delays. */
+/** Supplies the event loop's two clocks: wall-clock time for slots and monotonic time for delays. */
 public interface LoopClock {
     Instant now();
 
-    /** Nanoseconds since some fixed moment. */
+    /** Returns monotonic nanoseconds since an arbitrary origin. */
     long nanoTime();
 
-    /** The clocks of this machine. */
+    /** Returns the system clocks. */
     static LoopClock system() {
         return new LoopClock() {
             @Override

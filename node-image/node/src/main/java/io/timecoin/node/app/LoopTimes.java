@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Measures where the time of the owner thread goes, and of the threads that help it. */
+/** Wraps the state machine, the store and the signature verifier to record their latencies as metrics. */
 final class LoopTimes {
     private final RuntimeMetrics metrics;
     private final LoopClock clock;

@@ -13,7 +13,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** The command line of a node. */
+/** The entry point of the {@code time-node} command. */
 @Command(
         name = "time-node",
         description = "Runs and maintains a TIME Coin masternode.",
@@ -45,7 +45,7 @@ import picocli.CommandLine.IVersionProvider;
 public final class Main {
     private Main() {}
 
-    /** What the image was built from. */
+    /** Reports the version and the commit that the image was built from. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
@@ -64,10 +64,10 @@ public final class Main {
     }
 
     /**
-     * Prepares the Java platform and does what the arguments say; returns the exit code.
+     * Configures the JVM, runs the command and returns its exit code.
      *
-     * <p>Everything that hashes or encrypts uses the native crypto provider: with the node's one compiler (jvm.options)
-     * the platform's own SHA-256 takes ten times as long, and its AES a hundred times.
+     * <p>All hashing and encryption use the native crypto provider: with the single JIT compiler that jvm.options
+     * enables, the JDK's SHA-256 is ten times slower and its AES a hundred times slower.
      */
     static int execute(String... arguments) {
         lookUpNamesAnew();
@@ -85,9 +85,8 @@ public final class Main {
     }
 
     /**
-     * Each dial asks for the address of a name, so a peer that has moved is found as soon as the DNS tells it. The
-     * platform would keep an answer for 30 s, whatever its lifetime, and reads these properties at the first look-up
-     * only.
+     * Disables the JVM's DNS cache, so that each dial finds a peer that has moved as soon as DNS does. By default the
+     * JVM caches for 30 s regardless of the TTL, and it reads these properties only at the first lookup.
      */
     private static void lookUpNamesAnew() {
         Security.setProperty("networkaddress.cache.ttl", "0");
@@ -95,8 +94,8 @@ public final class Main {
     }
 
     /**
-     * How images start a node. The parser of command lines is not needed for that, and it takes 150 ms of the second in
-     * which a node should accept peers: its classes are in a format that no AOT cache holds.
+     * Matches the command line with which images start a node. It bypasses picocli, which would take 150 ms of the
+     * one-second startup budget because the AOT cache cannot hold its class file format.
      */
     private static boolean isPlainRun(String[] arguments) {
         return arguments.length == 3
@@ -123,7 +122,7 @@ public final class Main {
                         explain(failure, command.getErr()).orElseThrow(() -> failure));
     }
 
-    /** Tells an expected failure in its own line; anything else is a defect and keeps its trace. */
+    /** Prints an expected failure and returns its exit code; empty for a bug, which keeps its stack trace. */
     private static OptionalInt explain(Exception failure, PrintWriter err) {
         return switch (failure) {
             case BadConfiguration bad -> told(err, bad, NodeExitCode.BAD_CONFIGURATION);

@@ -3,11 +3,11 @@ package io.timecoin.node.app;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the name that was meant by one that does not exist. */
+/** Suggests the known name that a misspelled one probably means. */
 final class NearName {
     private NearName() {}
 
-    /** The known name that differs by letter case, or by one letter that is wrong, missing, added or swapped with the next. */
+    /** Finds a known name that differs only in case, or by one wrong, missing, extra or transposed letter. */
     static Optional<String> of(String name, List<String> known) {
         return known.stream().filter(candidate -> isOneSlipAway(name, candidate)).findFirst();
     }

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files of a node that has not run yet.
+ * Writes the initial files of a new node.
  *
- * @param directory of its configuration
- * @param data where its chain will be
+ * @param directory the configuration directory
+ * @param data the data directory
  */
 record NewNode(Path directory, Path data) {
     private static final YAMLMapper YAML =
@@ -33,11 +33,11 @@ record NewNode(Path directory, Path data) {
                             .build());
 
     /**
-     * What only the node's owner knows.
+     * The settings that the user supplies.
      *
-     * @param chain which one the node follows
-     * @param peers to begin with
-     * @param advertised where peers reach it
+     * @param chain the chain to follow
+     * @param peers the bootstrap peers
+     * @param advertised the node's public address
      */
     record Answers(
             String name, Chain chain, List<PeerAddress> peers, Optional<PeerAddress> advertised) {
@@ -46,11 +46,11 @@ record NewNode(Path directory, Path data) {
         }
     }
 
-    /** How a node knows its chain. */
+    /** Identifies the chain to follow. */
     sealed interface Chain {
         NetworkType network();
 
-        /** The whole genesis is here. */
+        /** The full genesis is available locally. */
         record Known(Genesis genesis) implements Chain {
             @Override
             public NetworkType network() {
@@ -58,7 +58,7 @@ record NewNode(Path directory, Path data) {
             }
         }
 
-        /** Its nodes tell the rest. */
+        /** A join string names the genesis, which is fetched from peers. */
         record Joined(NetworkType network, JoinLine line) implements Chain {}
     }
 
@@ -75,9 +75,9 @@ record NewNode(Path directory, Path data) {
     }
 
     /**
-     * Nothing is written over what is there.
+     * Ensures that no existing configuration is overwritten.
      *
-     * @throws BadConfiguration if there is a configuration already
+     * @throws BadConfiguration if a configuration exists
      */
     void requireFree() throws BadConfiguration {
         if (Files.exists(configuration())) {
@@ -87,7 +87,7 @@ record NewNode(Path directory, Path data) {
         }
     }
 
-    /** Writes all files; the configuration comes last, so that a node with one is complete. A key that is there is used. */
+    /** Writes all files, the configuration last so that it marks a complete setup. An existing key is reused. */
     void write(Answers answers) throws IOException, BadConfiguration {
         Files.createDirectories(directory);
         if (Files.exists(key())) {
@@ -104,7 +104,7 @@ record NewNode(Path directory, Path data) {
         written.add(configuration());
         UserPrincipal owner = Files.getOwner(directory);
         for (Path file : written) {
-            // The service runs as the user to whom the folder belongs, and this as root.
+            // This command runs as root, but the service runs as the directory's owner.
             if (!Files.getOwner(file).equals(owner)) {
                 Files.setOwner(file, owner);
             }

@@ -53,7 +53,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** A running node: store, sockets, HTTP and the state machine, put together. */
+/** Wires together a running node: the store, peer sockets, the RPC server and the state machine. */
 final class Node implements AutoCloseable {
     private final CloseStack open;
     private final EventLoop loop;
@@ -75,10 +75,10 @@ final class Node implements AutoCloseable {
     }
 
     /**
-     * Opens store and ports. Peers and clients can connect from now on, and are answered when {@link #run} runs.
+     * Opens the store and the ports. Peers and clients can then connect, and are served once {@link #run} is called.
      *
-     * @throws IOException if a port cannot be had
-     * @throws StoreRefused if the data cannot be used
+     * @throws IOException if a port cannot be bound
+     * @throws StoreRefused if the stored data is unusable
      */
     static Node start(NodeSetup setup, LoopClock clock) throws IOException {
         CloseStack open = new CloseStack();
@@ -116,7 +116,7 @@ final class Node implements AutoCloseable {
         runtime.watchCertificate(setup.rpcCredentials()::certificateExpiry);
         runtime.watchData(config.dataDir());
         LoopTimes timed = new LoopTimes(runtime, gateway.inbox(), clock);
-        // Checks of signatures never wait, so one thread for each core does them.
+        // Signature verification never blocks, so one thread per CPU is enough.
         ExecutorService workers = Executors.newWorkStealingPool();
         open.onClose(workers::shutdownNow);
         SignatureVerifier signatures =
@@ -240,7 +240,7 @@ final class Node implements AutoCloseable {
         }
     }
 
-    /** What the store holds; a new one begins with the network's first block. */
+    /** Loads the chain state, writing the genesis block first if the store is new. */
     private static StoredChain storedChain(NodeSetup setup, ChainStore store) {
         StoredState found = store.load();
         ChainState head = found.head().orElseGet(() -> writeGenesis(setup, store));
@@ -262,7 +262,7 @@ final class Node implements AutoCloseable {
 
     private static ChainState writeGenesis(NodeSetup setup, ChainStore store) {
         ChainState state = ChainState.genesis(setup.genesis());
-        // Its hash is in the configuration, so nobody has to sign it.
+        // The configuration pins the genesis hash, so the certificate needs no signatures.
         CommitCertificate certificate =
                 new CommitCertificate(0, 0, state.hash(), state.utxo().digest(), List.of());
         Block block = setup.genesis().block();
@@ -314,7 +314,7 @@ final class Node implements AutoCloseable {
                 RuleSettings.agreeingAfter(config.newRulesAfter()));
     }
 
-    /** The address that peers can dial, where the node listens at one and not at all of the machine's. */
+    /** Returns the listen address as one that peers can dial, unless it is the wildcard address. */
     private static Optional<PeerAddress> reachable(InetSocketAddress listening) {
         InetAddress host = listening.getAddress();
         return host.isAnyLocalAddress()
@@ -322,31 +322,31 @@ final class Node implements AutoCloseable {
                 : Optional.of(new PeerAddress(host.getHostAddress(), listening.getPort()));
     }
 
-    /** What {@code GET /status} tells, while {@link #run} runs. */
+    /** Returns the status served at {@code GET /status}. Requires {@link #run} to be running. */
     NodeStatus status() throws InterruptedException {
         return queries.status();
     }
 
-    /** Where peers connect, with the real port. */
+    /** Returns the bound P2P address, with the actual port. */
     InetSocketAddress p2pAddress() {
         return p2pAddress;
     }
 
-    /** Where HTTP is served, with the real port. */
+    /** Returns the bound RPC address, with the actual port. */
     InetSocketAddress rpcAddress() {
         return rpc.address();
     }
 
     /**
-     * Runs the node on the calling thread until {@link #stop}, or until its data are to be made anew.
+     * Runs the node on the calling thread until {@link #stop} is called or its state must be rebuilt.
      *
-     * @throws StoreRefused when the data cannot be used any more
+     * @throws StoreRefused if the stored data becomes unusable
      */
     EventLoop.Ending run() throws InterruptedException {
         return loop.run();
     }
 
-    /** Ends {@link #run} as {@link EventLoop#tellToStop}. */
+    /** Requests a graceful shutdown; see {@link EventLoop#tellToStop}. */
     void tellToStop(Duration grace) {
         loop.tellToStop(grace);
     }
@@ -361,7 +361,7 @@ final class Node implements AutoCloseable {
         loop.stop();
     }
 
-    /** Stops serving, ends all connections cleanly and closes the store. After {@link #run} has ended. */
+    /** Stops serving, closes all connections gracefully and closes the store. Call it after {@link #run} returns. */
     @Override
     public void close() {
         open.close();

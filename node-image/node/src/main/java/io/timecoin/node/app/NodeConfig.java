@@ -18,14 +18,14 @@ import java.util.Set;
 import org.slf4j.event.Level;
 
 /**
- * The checked configuration of a node.
+ * The validated configuration of a node.
  *
- * @param version the tag of the image, which the node reports; {@code TIME_VERSION}, set when the image is built
- * @param commit of the sources, {@code TIME_COMMIT}
- * @param genesisHash where the node may ask its peers for the text of the genesis
- * @param stopTimeout after so much time a node that was told to stop does, whatever becomes of the chain
- * @param newRulesAfter a masternode agrees to the rules of its release when it has run so long
- * @param network what the node says that it belongs to, even where the genesis says otherwise
+ * @param version the image tag that the node reports, from {@code TIME_VERSION}, which the image build sets
+ * @param commit the source commit, from {@code TIME_COMMIT}
+ * @param genesisHash if present, lets the node fetch the genesis from its peers
+ * @param stopTimeout how long a shutdown waits for the quorum before the node stops regardless
+ * @param newRulesAfter the uptime after which a masternode signals the rule set of its release
+ * @param network the network that the node claims to belong to, even if the genesis names another
  */
 public record NodeConfig(
         String name,
@@ -50,13 +50,13 @@ public record NodeConfig(
         Log log,
         PeerTimes peerTimes,
         ConsensusTimes consensusTimes) {
-    /** The name of a network in settings, handshakes and the status: {@code Testnet} or {@code Mainnet}. */
+    /** Returns the name used in settings, handshakes and the status: {@code Testnet} or {@code Mainnet}. */
     static String nameOf(NetworkType network) {
         String name = network.wireName();
         return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
     }
 
-    /** For a node of the same network and peers that keeps all blocks in a directory, and that nobody dials or asks. */
+    /** Derives a mirror's configuration: the same network and peers, no pruning, and ephemeral loopback ports. */
     NodeConfig ofMirror(Path directory) {
         ListenAddress anyPort = new ListenAddress("127.0.0.1", 0);
         return new NodeConfig(
@@ -91,7 +91,7 @@ public record NodeConfig(
                 consensusTimes);
     }
 
-    /** The usual settings of connections, with the times of this node. */
+    /** Returns the default peer settings with this node's timeouts and encryption mode. */
     PeerSettings peerSettings() {
         PeerSettings usual = PeerSettings.defaults();
         return new PeerSettings(
@@ -107,13 +107,13 @@ public record NodeConfig(
     }
 
     /**
-     * Whom the HTTP side serves.
+     * The settings of the RPC server.
      *
-     * @param tokenFile a secret that opens JSON-RPC beside the cookie
-     * @param clientTokenDir with tokens that open less
-     * @param methods the methods of JSON-RPC that are served; all if it is empty
-     * @param origins the web pages that may call
-     * @param callsPerSecond of one client address
+     * @param tokenFile an administrator token, accepted in addition to the cookie
+     * @param clientTokenDir a directory of client tokens, which have fewer permissions
+     * @param methods the JSON-RPC methods to serve; empty for all
+     * @param origins the web origins allowed to call
+     * @param callsPerSecond the rate limit per client address
      */
     public record Rpc(
             ListenAddress listen,
@@ -132,30 +132,30 @@ public record NodeConfig(
     /** The PEM files with which the RPC port serves TLS. */
     public record Tls(Path certFile, Path keyFile) {}
 
-    /** Where the list of peers comes from. */
+    /** The source of the peer list. */
     public sealed interface Peers {
-        /** It stands in the configuration and does not change. */
+        /** A static list in the configuration. */
         record Fixed(List<ConfiguredPeer> entries) implements Peers {
             public Fixed {
                 entries = List.copyOf(entries);
             }
         }
 
-        /** It stands in a file that may change while the node runs. */
+        /** A list in a file that may change at runtime. */
         record InFile(Path file) implements Peers {}
     }
 
-    /** How the node logs; lines below the level are left out. */
+    /** The log format and the minimum log level. */
     public record Log(LogFormat format, Level level) {}
 
-    /** Times of connections (protocol.md, Handshake). */
+    /** The timeouts and intervals of peer connections (protocol.md, Handshake). */
     public record PeerTimes(
             Duration handshakeTimeout,
             Duration dialBackoffInitial,
             Duration dialBackoffMax,
             Duration pingInterval) {}
 
-    /** Timeouts of a round, the longest that doubling makes of them, and how often messages are sent again. */
+    /** The timeouts of a round, the cap on their doubling, and the interval for resending messages. */
     public record ConsensusTimes(
             Duration propose,
             Duration prevote,

@@ -1,17 +1,17 @@
 package io.timecoin.node.app;
 
-/** How the process ends, for whoever started it. */
+/** Defines the exit codes of {@code time-node}. */
 final class NodeExitCode {
-    /** Stopped when told to. */
+    /** The command succeeded, or the node stopped on request. */
     static final int STOPPED = 0;
 
-    /** Anything that has no code of its own, a port in use among them. */
+    /** Any failure without a code of its own, such as a port in use. */
     static final int FAILED = 1;
 
-    /** The command line, the configuration, the genesis or the key cannot be used. */
+    /** The command line, the configuration, the genesis or the key is invalid. */
     static final int BAD_CONFIGURATION = 2;
 
-    /** The data on disk cannot be used, or not be written. */
+    /** The data on disk is unusable or cannot be written. */
     static final int DATA_REFUSED = 3;
 
     private NodeExitCode() {}

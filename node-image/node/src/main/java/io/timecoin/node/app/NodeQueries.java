@@ -32,7 +32,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Answers the HTTP side: what the state machine knows by its owner, blocks straight from the store. */
+/** Serves the RPC layer's queries: in-memory state through the event loop, blocks directly from the store. */
 record NodeQueries(
         NodeSetup setup,
         Hash chainId,
@@ -45,18 +45,18 @@ record NodeQueries(
         RecoveryRequests recoveryRequests,
         Inbox inbox)
         implements NodeQuery {
-    /** Shortest timeout of a wait for the owner thread; a tick takes milliseconds, a slow disk a few hundred. */
+    /** Lower bound of the call timeout; a tick takes milliseconds, or a few hundred on a slow disk. */
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Below the 15 s after which our clients give up. */
+    /** Below the 15 s timeout of this project's clients. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(12);
 
-    /** The timeout is this part of the block interval. */
+    /** The call timeout is the block interval divided by this. */
     private static final int INTERVAL_PART = 50;
 
     /**
-     * How long a call waits for the owner thread before it is answered BUSY. Long intervals have full blocks, which occupy
-     * that thread for seconds: a call waits for the commit instead of failing.
+     * Returns how long a call waits for the event loop before it fails with BUSY. Long intervals produce full blocks,
+     * which occupy the loop for seconds, and a call should wait for the commit rather than fail.
      */
     static Duration callTimeout(Duration blockInterval) {
         long millis = blockInterval.toMillis() / INTERVAL_PART;

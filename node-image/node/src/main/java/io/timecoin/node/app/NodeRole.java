@@ -2,19 +2,19 @@ package io.timecoin.node.app;
 
 import java.util.Map;
 
-/** Where and why a node runs, as far as that changes what it does. */
+/** The context in which a node runs, where it affects behaviour. */
 enum NodeRole {
-    /** On a host, or in a container that people run themselves. */
+    /** On a host, or in a container that the operator does not manage. */
     STANDALONE,
     /**
-     * In a Pod of the operator. A sidecar may deliver anybody's requests from loopback, and a Service still sends calls for a
-     * moment after the Pod was told to stop.
+     * In an operator-managed Pod. A sidecar may forward anyone's requests from loopback, and a Service keeps routing
+     * calls briefly after the Pod starts terminating.
      */
     POD,
     /** As a {@link ChainMirror}. */
     MIRROR;
 
-    /** Goes by what the operator of every release sets, because older nodes would refuse a new setting. */
+    /** Infers the role from what every operator release sets, because older nodes would reject a new setting. */
     static NodeRole of(NodeConfig config, Map<String, String> environment) {
         boolean inPod =
                 environment.containsKey("KUBERNETES_SERVICE_HOST")

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * A node until it is told to stop. Where it finds its outputs wrong it ends by itself, and another one takes its place:
- * opening the store makes them anew.
+ * Runs a node until it is stopped. A node that finds its UTXO set wrong exits and is started again in the same process,
+ * and reopening the store rebuilds the set.
  */
 final class NodeRun {
     private final NodeSetup setup;
@@ -19,12 +19,12 @@ final class NodeRun {
         this.node = node;
     }
 
-    /** Opens store and ports, as {@link Node#start}. */
+    /** Opens the store and the ports; see {@link Node#start}. */
     static NodeRun start(NodeSetup setup, LoopClock clock) throws IOException {
         return new NodeRun(setup, clock, Node.start(setup, clock));
     }
 
-    /** The node that runs now, or ran last. */
+    /** Returns the current or most recent node. */
     Node node() {
         return node;
     }
@@ -45,7 +45,7 @@ final class NodeRun {
         }
     }
 
-    /** Ends {@link #run} as {@link EventLoop#tellToStop}. */
+    /** Requests a graceful shutdown; see {@link EventLoop#tellToStop}. */
     void tellToStop(Duration grace) {
         stopping = true;
         node.tellToStop(grace);

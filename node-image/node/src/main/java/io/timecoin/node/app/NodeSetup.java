@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that a node is made of before it opens anything: its checked configuration and what the files say that it names.
+ * Holds everything that a node needs before it opens its store and ports: the validated configuration and the contents
+ * of the files that it refers to.
  *
- * @param peers the list at the start
- * @param peersFile where the list may change later
+ * @param peers the initial peer list
+ * @param peersFile the file to watch for changes to that list
  */
 record NodeSetup(
         NodeConfig config,
@@ -30,15 +31,15 @@ record NodeSetup(
         AcceptedRecoveries recoveries,
         NodeRole role) {
     /**
-     * Reads all that the configuration names.
+     * Loads all files that the configuration refers to.
      *
-     * @throws BadConfiguration also where the node has to ask its peers for the genesis first
+     * @throws BadConfiguration if one is invalid, or the genesis has yet to be fetched from peers
      */
     static NodeSetup read(NodeConfig config) throws BadConfiguration {
         return of(config, SetupFiles.read(config));
     }
 
-    /** Adds the genesis to what the other files say; see {@link #read}. */
+    /** Combines files that are already loaded with the genesis; see {@link #read}. */
     static NodeSetup of(NodeConfig config, SetupFiles files) throws BadConfiguration {
         Genesis genesis =
                 KnownGenesis.find(config)
@@ -72,19 +73,19 @@ record NodeSetup(
                 other);
     }
 
-    /** What makes a copy of the chain believable. */
+    /** Returns the trust anchors against which a backup or snapshot is verified. */
     CopyProof copyProof() {
         return new CopyProof(genesis, signatures, config.trusted(), recoveries.current());
     }
 
-    /** To whom the data on disk must belong. */
+    /** Returns the chain and the key that the stored data must belong to. */
     StoreIdentity identity() {
         return new StoreIdentity(genesis, signer.publicKey());
     }
 
     /**
-     * The network that the configuration names, where the genesis says another one. Such a node starts, and no peer
-     * completes a handshake with it: so a wrong image shows itself at the gate for handshakes, not as a crash loop.
+     * Returns the configured network if it differs from the one in the genesis. Such a node starts but completes no
+     * handshake, so a wrong image fails the handshake gate instead of crash-looping.
      */
     Optional<NetworkType> foreignNetwork() {
         return Optional.of(config.network()).filter(network -> network != genesis.type());

@@ -4,18 +4,18 @@ import io.timecoin.node.core.NodeReport;
 import java.util.function.LongSupplier;
 
 /**
- * Has all garbage collected when the heap has grown. What is under way for a block or two reaches the old generation,
- * and Java looks at that only when the heap is full: a hundred megabytes of garbage would stay with the node.
- * While payments flow it collects only when the heap is two thirds full, because they wait for the pause.
+ * Triggers a full GC when the heap has grown. Objects that live for a block or two are promoted to the old generation,
+ * which the JVM collects only when the heap is full, so about 100 MB of garbage would stay resident. While payments
+ * flow, it waits until the heap is two thirds full, because the pause delays them.
  */
 final class OldGarbage {
-    /** Bytes that a syncing node lets gather. */
+    /** Heap growth in bytes that triggers a GC on a busy node. */
     static final long AT_WORK = 24L << 20;
 
-    /** Bytes that a resting node lets gather, where nobody waits for the pause. */
+    /** Heap growth in bytes that triggers a GC on an idle node, where the pause delays nothing. */
     static final long AT_REST = 6L << 20;
 
-    /** Bytes above which payments have to bear a pause: with its whole default heap, a node would take over 300 MB. */
+    /** Heap bytes above which payments accept a pause: with its default heap full, a node would use over 300 MB. */
     private final long nearlyFull;
 
     private final Runnable collector;
@@ -26,10 +26,10 @@ final class OldGarbage {
     private boolean hadPayments;
 
     /**
-     * @param collector collects all garbage at once, and gives back what is free then
-     * @param releaseBuffers gives back the other memory that work has taken, when the node comes to rest
-     * @param heap bytes that Java has taken for objects
-     * @param maxHeap bytes that it may take
+     * @param collector runs a full GC and returns the freed memory to the operating system
+     * @param releaseBuffers releases other working memory when the node becomes idle
+     * @param heap the committed heap in bytes
+     * @param maxHeap the maximum heap in bytes
      */
     OldGarbage(Runnable collector, Runnable releaseBuffers, LongSupplier heap, long maxHeap) {
         this.nearlyFull = maxHeap / 3 * 2;
@@ -40,7 +40,7 @@ final class OldGarbage {
         afterLastAtRest = afterLast;
     }
 
-    /** Notices what the node reports. Right after a block least is alive, and no vote is due. */
+    /** Considers a GC after a block, when the live set is smallest and no vote is due. */
     void notice(NodeReport report) {
         switch (report) {
             case NodeReport.BlockSynced _ -> syncing();
@@ -50,7 +50,7 @@ final class OldGarbage {
         }
     }
 
-    /** A transaction or an output has changed. */
+    /** Records that a transaction or an output has changed. */
     void changed() {
         hadPayments = true;
     }
@@ -59,7 +59,7 @@ final class OldGarbage {
         hadPayments = false;
         if (heap.getAsLong() > Math.max(nearlyFull, afterLast + AT_WORK)) {
             collect();
-            // The buffers are still to be released, however small the heap is now.
+            // Forces the buffers to be released at the next idle block, however small the heap is.
             afterLastAtRest = 0;
         }
     }

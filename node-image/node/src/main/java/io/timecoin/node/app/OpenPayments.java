@@ -10,32 +10,32 @@ import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
- * Payments of this node's clients that are not final yet. Their number is bounded: more than masternodes can approve would
- * only wait on the links, and the votes for blocks behind them. Any thread may use it.
+ * Limits how many payments from this node's clients are in flight (not yet final). More than the masternodes can
+ * approve would only queue on the connections, ahead of block votes. Thread-safe.
  */
 final class OpenPayments {
-    /** Room for payments on their way, to begin with and whenever they are slow. */
+    /** The initial and minimum limit, to which it shrinks when payments are slow. */
     static final int LEAST = 64;
 
-    /** Room while a crowd of payments is quick: the larger their batches, the less each costs. */
+    /** The maximum limit, reached under load while payments are fast: larger batches cost less per payment. */
     static final int MOST = 256;
 
-    /** Time to finality up to which the room grows. A vote waits about as long at each of a block's three steps. */
+    /** The limit grows while finality is this fast. A vote queues about as long at each of a block's three steps. */
     static final Duration QUICK = Duration.ofMillis(350);
 
-    /** Whatever is not final by then may never be, as two payments with one coin are, and keeps no room. */
+    /** A payment that is not final by then may never be, as with a double spend, so it gives up its slot. */
     static final Duration KEPT_FOR = Duration.ofSeconds(5);
 
     /**
-     * Payments that may wait for room under overload. Fewer than one WebSocket has calls in work, so that the node reads on and
-     * refuses the rest: unread calls would queue in the socket without any limit.
+     * Payments that may queue under overload. This is below one WebSocket's limit of concurrent calls, so that the node
+     * keeps reading and rejects the rest; unread calls would queue in the socket without bound.
      */
     static final int MOST_WAITING = 32;
 
-    /** Overload has ended when no payment has found the room taken for this long. */
+    /** Overload ends when no payment has hit the limit for this long. */
     static final Duration OVERLOAD_ENDS_AFTER = Duration.ofMillis(500);
 
-    /** A payment that asks for room. Exactly one of its methods is called, by any thread, and must not wait. */
+    /** A payment that requests a slot. It is admitted or refused exactly once, on any thread, and must not block. */
     interface Applicant {
         Hash txid();
 
@@ -48,18 +48,18 @@ final class OpenPayments {
 
     private final LongSupplier nanoTime;
 
-    /** When each came in, oldest first. */
+    /** Admission time by transaction ID, oldest first. */
     private final SequencedMap<Hash, Long> open = new LinkedHashMap<>();
 
     private final Queue<Waiting> waiting = new ArrayDeque<>();
 
-    /** The first and the last moment of the newest period in which payments found the room taken. */
+    /** Start and end of the latest period in which payments hit the limit. */
     private long crowdedSince;
 
     private long crowdedUntil;
     private int room = LEAST;
 
-    /** @param nanoTime a clock that never goes back */
+    /** @param nanoTime a monotonic clock */
     OpenPayments(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.crowdedSince = nanoTime.getAsLong() - OVERLOAD_ENDS_AFTER.toNanos() - 1;
@@ -67,10 +67,10 @@ final class OpenPayments {
     }
 
     /**
-     * Admits payments in the order of these calls, and at once one that has room already. A burst may wait, but once payments
-     * have waited for half of the patience without a break, those beyond {@link #MOST_WAITING} are refused at once.
+     * Admits payments in call order, or at once if already in flight. A burst may queue, but once the limit has been
+     * hit continuously for half the timeout, payments beyond {@link #MOST_WAITING} are refused immediately.
      *
-     * @param patience after which a payment that still waits is refused
+     * @param patience the timeout after which a queued payment is refused
      */
     synchronized void enter(Applicant applicant, Duration patience) {
         long now = nanoTime.getAsLong();
@@ -87,7 +87,7 @@ final class OpenPayments {
         }
     }
 
-    /** The payment is final, refused or given up. Returns for how long it was open, if it was. */
+    /** Frees the slot of a final, rejected or dropped payment. Returns its time in flight, if it held a slot. */
     synchronized Optional<Duration> leave(Hash txid) {
         Long since = open.remove(txid);
         if (since == null) {
@@ -101,7 +101,7 @@ final class OpenPayments {
         return Optional.of(took);
     }
 
-    /** Admits or refuses the waiting payments whose time has come. There is no timer: whoever has waited long enough calls it. */
+    /** Admits queued payments that fit and refuses expired ones. There is no timer: a timed-out waiter calls it. */
     synchronized void advance() {
         advance(nanoTime.getAsLong());
     }

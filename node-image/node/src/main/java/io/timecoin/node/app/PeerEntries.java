@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads lists of peers: {@code [{id: hex, address: host:port, name: gold-0}]}. */
+/** Parses peer lists: {@code [{id: hex, address: host:port, name: gold-0}]}. */
 final class PeerEntries {
     private static final List<String> KEYS = List.of("id", "address", "name");
 
     private PeerEntries() {}
 
-    /** Reads a file that holds nothing but the list. */
+    /** Reads a file that contains only the list. */
     static List<ConfiguredPeer> read(Path file) throws BadConfiguration {
         Problems problems = new Problems();
         List<ConfiguredPeer> entries =
@@ -26,7 +26,7 @@ final class PeerEntries {
         return entries;
     }
 
-    /** Reads the list; notes what is wrong under the place. */
+    /** Parses the list, and records any problems under the given location. */
     static List<ConfiguredPeer> parse(JsonNode list, String place, Problems problems) {
         if (list.isMissingNode() || list.isNull()) {
             return List.of();

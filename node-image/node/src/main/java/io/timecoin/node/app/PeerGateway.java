@@ -13,7 +13,7 @@ import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.MessageCodec;
 
-/** Brings what happens on the sockets to the owner thread, and slows them down when too much of it waits. */
+/** Forwards socket events to the event loop's inbox, and pauses socket reads when the inbox fills up. */
 final class PeerGateway implements PeerNetworkListener {
     private final PeerNetwork network;
     private final Inbox inbox;

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The list of peers in a file that may change while the node runs. */
+/** Reads the peer list from a file that may change at runtime. */
 final class PeersFile {
-    /** A file of its own: nodes of version 1.0 refuse a list of peers that has more than they know. */
+    /** A separate file, because nodes of version 1.0 reject unknown keys in the peer list. */
     private static final String ADVERTISED = "advertised.yaml";
 
     private final Path path;
@@ -25,15 +25,15 @@ final class PeersFile {
         this.seen = isRequired ? FileVersion.NEVER_READ : FileVersion.MISSING;
     }
 
-    /** The list beside this one that says where the same nodes are reached from outside; empty while it has no file. */
+    /** Returns the optional sibling file that lists the external addresses of the same nodes. */
     PeersFile advertised() {
         return new PeersFile(path.resolveSibling(ADVERTISED), false);
     }
 
     /**
-     * The list, if the file is another one than at the last call.
+     * Returns the list if the file has changed since the last call.
      *
-     * @throws BadConfiguration if the file cannot be used; told once for each version of the file
+     * @throws BadConfiguration if the file is invalid or unreadable; thrown once for each version of the file
      */
     Optional<List<ConfiguredPeer>> readIfChanged() throws BadConfiguration {
         FileVersion version = FileVersion.of(path);

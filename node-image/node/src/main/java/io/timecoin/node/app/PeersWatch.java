@@ -8,11 +8,11 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks at the file of peers now and then, and tells the node when it has changed: no restart is needed. */
+/** Polls the peers file and passes changes to the event loop, so that they need no restart. */
 final class PeersWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("peers");
 
-    /** Between two looks: soon enough for people, and nothing beside Kubernetes' own delay of up to a minute. */
+    /** Fast enough for manual edits, and negligible beside Kubernetes' own delay of up to a minute. */
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final PeersFile file;
@@ -40,7 +40,7 @@ final class PeersWatch implements AutoCloseable {
                 Thread.sleep(INTERVAL);
             }
         } catch (InterruptedException stopped) {
-            // The node stops.
+            // The node is shutting down.
         }
     }
 

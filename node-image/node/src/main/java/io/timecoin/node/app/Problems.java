@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Collects what is wrong, so that all of it is told at once. */
+/** Collects configuration problems so that they are reported together. */
 final class Problems {
     private final List<String> found = new ArrayList<>();
 
@@ -13,7 +13,7 @@ final class Problems {
         found.add(place + ": " + problem);
     }
 
-    /** Parses, or notes why the text cannot be used. */
+    /** Parses the text, or records why it is invalid and returns empty. */
     <T> Optional<T> parse(String place, String text, Function<String, T> parser) {
         try {
             return Optional.of(parser.apply(text));

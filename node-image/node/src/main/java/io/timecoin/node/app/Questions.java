@@ -7,12 +7,12 @@ import java.io.PrintWriter;
 import java.util.Optional;
 
 /**
- * Asks a person for what a command line left out.
+ * Prompts the user for options missing from the command line.
  *
- * @param answers what the person types; nobody is asked without it
+ * @param answers the user's input; empty disables prompting
  */
 record Questions(Optional<BufferedReader> answers) {
-    /** Asks where both input and output are a terminal, so that a script never waits for an answer. */
+    /** Prompts only if both input and output are a terminal, so that a script never blocks. */
     static Questions onTerminal() {
         return new Questions(
                 Optional.ofNullable(System.console())
@@ -21,9 +21,9 @@ record Questions(Optional<BufferedReader> answers) {
     }
 
     /**
-     * What was given, or else what the person answers.
+     * Returns the given value, or prompts for one.
      *
-     * @param proposal taken for an empty answer and where nobody is asked
+     * @param proposal the default, used for an empty answer and when prompting is disabled
      */
     String ask(PrintWriter out, Optional<String> given, String question, String proposal)
             throws IOException {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** The owner's recovery requests that wait for their answers. Any thread may use it. */
+/** Matches recovery requests from the RPC layer with the event loop's replies. Thread-safe. */
 final class RecoveryRequests {
 
     private final AtomicLong tickets = new AtomicLong();
@@ -38,7 +38,7 @@ final class RecoveryRequests {
         }
     }
 
-    /** Called by the owner thread. */
+    /** Called on the event loop. */
     void answer(long ticket, RecoveryAnswer answer) {
         Optional.ofNullable(waiting.remove(ticket)).ifPresent(client -> client.add(answer));
     }

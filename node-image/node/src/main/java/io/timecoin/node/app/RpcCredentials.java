@@ -18,24 +18,24 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The client tokens and the TLS certificate of the RPC port, reloaded when their files change. */
+/** Holds the RPC port's client tokens and TLS certificate, and reloads them when their files change. */
 final class RpcCredentials {
     private static final Logger LOG = LoggerFactory.getLogger("rpc");
 
-    /** Between two polls: small beside the minute that a kubelet may take to update a mounted Secret. */
+    /** Short compared with the minute that a kubelet may take to update a mounted Secret. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** A chain of ten RSA certificates fits. */
+    /** Enough for a chain of ten RSA certificates. */
     private static final int MAX_FILE_BYTES = 64 * 1_024;
 
     private final NodeConfig.Rpc config;
     private volatile List<BearerToken> tokens = List.of();
     private volatile Optional<ServerCertificate> certificate = Optional.empty();
 
-    /** The files of the certificate in use, so that only a change is parsed. */
+    /** The PEM text of the certificate and key in use, so that only a change is parsed. */
     private List<String> certificateTexts = List.of();
 
-    /** What was logged last, so that only a change is logged. */
+    /** The problems last logged, so that only new ones are logged. */
     private List<String> problems = List.of();
 
     private RpcCredentials(NodeConfig.Rpc config) {
@@ -55,7 +55,7 @@ final class RpcCredentials {
         return credentials;
     }
 
-    /** What was wrong with the files at the last reload. */
+    /** Returns the problems found at the last reload. */
     synchronized List<String> problems() {
         return problems;
     }
@@ -84,11 +84,11 @@ final class RpcCredentials {
                 reload();
             }
         } catch (InterruptedException stopped) {
-            // The node stops.
+            // The node is shutting down.
         }
     }
 
-    /** Reads the files again. A certificate that cannot be used, such as one that is half renewed, changes nothing. */
+    /** Reloads the files. An unusable certificate, such as a half-renewed one, leaves the previous one in use. */
     synchronized void reload() {
         Instant now = Instant.now();
         List<String> found = new ArrayList<>();
@@ -137,7 +137,7 @@ final class RpcCredentials {
         return Optional.empty();
     }
 
-    /** Without hidden ones, which is how Kubernetes keeps the versions of a mounted Secret. */
+    /** Skips hidden entries, in which Kubernetes keeps the versions of a mounted Secret. */
     private static List<Path> files(Path folder) throws BadConfiguration {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry -> !entry.getFileName().toString().startsWith("."))

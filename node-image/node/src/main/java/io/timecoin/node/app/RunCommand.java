@@ -10,20 +10,20 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code time-node run}: the node, until it is told to stop. */
+/** {@code time-node run}: runs the node until it is stopped. */
 @Command(
         name = "run",
         description =
                 "Run the node. On SIGTERM or Ctrl-C, it stops once the quorum can tolerate it.",
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
-    /** For connections to end cleanly; all that matters is on disk at any moment. */
+    /** Time allowed for connections to close gracefully; all important state is always on disk. */
     private static final Duration CLOSING = Duration.ofSeconds(5);
 
     /** Kubernetes signals a Pod and removes it from its Services at the same time; kube-proxy needs a second or two for that. */
     private static final Duration ENDPOINT_REMOVAL = Duration.ofSeconds(3);
 
-    /** With {@link #CLOSING}, it fits the grace period of 10 seconds that a Pod has at least. */
+    /** Together with {@link #CLOSING}, this fits a Pod's minimum grace period of 10 seconds. */
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(5);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
@@ -38,7 +38,7 @@ final class RunCommand implements Callable<Integer> {
         return run(options.read());
     }
 
-    /** Runs the node until the process is told to stop. */
+    /** Runs the node until it is stopped, and returns the exit code. */
     static int run(NodeConfig config) throws Exception {
         StartLog.use(config.log());
         awaitGenesis(config);
@@ -56,7 +56,7 @@ final class RunCommand implements Callable<Integer> {
         return NodeExitCode.STOPPED;
     }
 
-    /** Until there is a genesis nothing has to be ended cleanly. */
+    /** Until the genesis is known there is nothing to close, so a signal exits at once. */
     private static void awaitGenesis(NodeConfig config) throws Exception {
         Thread stop = new Thread(() -> Runtime.getRuntime().halt(NodeExitCode.STOPPED), "stop");
         Runtime.getRuntime().addShutdownHook(stop);
@@ -67,7 +67,7 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** Java ends a process that was signalled with a code of its own; a clean stop is none. */
+    /** The shutdown hook. It halts the JVM, which would otherwise exit non-zero after a signal. */
     private static void stop(NodeRun node, NodeSetup setup, CountDownLatch closed) {
         if (closed.getCount() == 0) {
             return;
@@ -85,7 +85,7 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** False if the node does not end in its time, which somebody may cut short. */
+    /** Waits for the node to exit; false on timeout. {@code stop --now} or a deleted network shortens the wait. */
     private static boolean awaitEnd(NodeRun node, NodeConfig config, CountDownLatch closed)
             throws InterruptedException {
         StopNow now = new StopNow(config.dataDir());
@@ -109,7 +109,7 @@ final class RunCommand implements Callable<Integer> {
         return false;
     }
 
-    /** Until the process ends. Where nobody answers for names this may wait long for each, and holds up nobody. */
+    /** Polls until the network is deleted. Has its own thread, because lookups can block for long if DNS is down. */
     private static void awaitDeletion(DeletedNetwork network, AtomicBoolean deleted) {
         try {
             while (!network.isOurs()) {

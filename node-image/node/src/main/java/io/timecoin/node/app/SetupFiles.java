@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the files say that a configuration names, but for the genesis.
+ * Holds the contents of the files that a configuration refers to, except the genesis.
  *
- * @param peers the list at the start
- * @param peersFile where the list may change later
+ * @param peers the initial peer list
+ * @param peersFile the file to watch for changes to that list
  */
 record SetupFiles(
         Ed25519 signatures,

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code time-node snapshot}: the unspent outputs at a height as a file that proves itself. */
+/** {@code time-node snapshot}: exports, verifies and imports the UTXO set at a height, with its proof. */
 @Command(
         name = "snapshot",
         description = {

@@ -5,9 +5,9 @@ import io.timecoin.node.net.PeerNetwork;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Does on the sockets what peers are to notice; nothing here waits. */
+/** Performs the core's socket effects on the peer network, without blocking. */
 record SocketActs(PeerNetwork network) {
-    /** Performs those of the acts that are on sockets, in order. */
+    /** Performs the socket effects among the acts, in order. */
     void perform(List<Act> acts) {
         List<Act.OnSockets> own = new ArrayList<>();
         for (Act act : acts) {

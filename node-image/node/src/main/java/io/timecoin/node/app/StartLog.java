@@ -9,13 +9,13 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The first lines of the log: who the node is, where it listens, and what looks wrong about its setup. */
+/** Writes the startup log lines: the node's identity, its addresses, and warnings about its setup. */
 final class StartLog {
     private static final Logger LOG = LoggerFactory.getLogger("node");
 
     private StartLog() {}
 
-    /** Writes the log as configured from now on. */
+    /** Applies the configured log format and level. */
     static void use(NodeConfig.Log log) {
         LogConfigurator.use(log.format());
         if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)

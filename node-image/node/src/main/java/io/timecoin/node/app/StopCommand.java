@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code time-node stop}: stops the node that works with the data folder. */
+/** {@code time-node stop}: stops the node that holds the lock on the data directory. */
 @Command(
         name = "stop",
         description = {

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file in the data folder by which the node's own user ends the wait of a node that was told to stop: a process that is
- * ending hears no second signal.
+ * A marker file in the data directory that makes a node skip its graceful shutdown wait. A file is needed because a JVM
+ * that is shutting down ignores a second signal.
  */
 record StopNow(Path dataDir) {
     private static final String FILE = "stop.now";
@@ -19,7 +19,7 @@ record StopNow(Path dataDir) {
         return Files.exists(file());
     }
 
-    /** What was asked of an earlier process is over. */
+    /** Removes a marker that was meant for an earlier process. */
     void forget() throws IOException {
         Files.deleteIfExists(file());
     }

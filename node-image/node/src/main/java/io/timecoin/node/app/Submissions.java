@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Clients that wait to hear what becomes of their transactions. Any thread may use it.
+ * Submits clients' transactions to the event loop and returns the outcomes. Thread-safe.
  *
- * <p>Clients send no faster than masternodes approve: what is sent waits for room among the {@link OpenPayments}.
+ * <p>It applies backpressure: each transaction first waits for a slot in {@link OpenPayments}.
  */
 final class Submissions {
     private static final SubmissionOutcome BUSY =
@@ -37,8 +37,8 @@ final class Submissions {
     private final Consumer<Duration> finalAfter;
 
     /**
-     * @param inbox takes events to the owner of the node's state, without waiting
-     * @param finalAfter hears how long each payment took to become final
+     * @param inbox queues an event for the event loop without blocking
+     * @param finalAfter receives each payment's time to finality
      */
     Submissions(OpenPayments open, Consumer<NodeEvent> inbox, Consumer<Duration> finalAfter) {
         this.open = open;
@@ -47,9 +47,9 @@ final class Submissions {
     }
 
     /**
-     * Submits a transaction without waiting. Its answer comes when what it locks is on disk.
+     * Submits a transaction without blocking. The outcome is available once its input locks are on disk.
      *
-     * @param patience for room, and then for the answer
+     * @param patience the timeout for a slot, and again for the outcome
      */
     NodeQuery.Submitted submit(Transaction transaction, Duration patience) {
         Submission submission = new Submission(transaction);
@@ -105,7 +105,7 @@ final class Submissions {
         }
     }
 
-    /** Called by the owner thread, once for each ticket. */
+    /** Called on the event loop, once for each ticket. */
     void answer(long ticket, SubmissionOutcome outcome) {
         Submission submission = Objects.requireNonNull(admitted.remove(ticket));
         if (!awaitsFinality(outcome)) {
@@ -118,7 +118,7 @@ final class Submissions {
         return outcome instanceof SubmissionOutcome.Accepted(_, boolean isFinal) && !isFinal;
     }
 
-    /** Called by the owner thread: what is final or given up makes room. */
+    /** Frees the slot of a final, confirmed or dropped payment. Called on the event loop. */
     void notice(FinalityNotice notice) {
         switch (notice) {
             case FinalityNotice.Finalized(Transaction done, var _, var _) ->

@@ -8,15 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads the text files of a node's configuration, however they were saved. */
+/** Reads a node's configuration files as text, detecting their encoding. */
 final class TextFile {
     private TextFile() {}
 
     /**
-     * The text of a file.
+     * Returns the text of a file.
      *
-     * @param maxSize in bytes: what is meant fits, a mistaken path to something else does not
-     * @throws NoSuchFileException so that the caller can say what is needed
+     * @param maxSize in bytes; guards against a wrong path to a large file
+     * @throws NoSuchFileException so that the caller can explain which file is needed
      */
     static String read(Path file, int maxSize) throws BadConfiguration, NoSuchFileException {
         try (InputStream in = Files.newInputStream(file)) {

@@ -9,12 +9,12 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 
 /**
- * Delays that are running, by what they are for. Arming a timer that runs already starts it anew.
+ * Tracks the event loop's pending timers. Arming a timer that is already pending restarts it.
  *
- * @param <T> what a timer is for; compared by value
+ * @param <T> the timer's key, compared by value
  */
 final class Timers<T> {
-    /** Entries that were replaced stay in the queue until their time, so it is cleaned when they are the most. */
+    /** Replaced entries stay queued until due; above this size they are purged once they are the majority. */
     private static final int CLEAN_ABOVE = 1_024;
 
     private record Entry<T>(T timer, long deadline, long sequence) implements Comparable<Entry<T>> {
@@ -40,7 +40,7 @@ final class Timers<T> {
         }
     }
 
-    /** Nanoseconds until the next timer is due, at least zero; nothing when none runs. */
+    /** Returns the nanoseconds until the next timer is due, at least zero; empty if none is pending. */
     OptionalLong nanosToNext(long nanoTime) {
         dropReplaced();
         Entry<T> next = queue.peek();
@@ -49,7 +49,7 @@ final class Timers<T> {
                 : OptionalLong.of(Math.max(0, next.deadline() - nanoTime));
     }
 
-    /** Takes out the timers that are due, the earliest first. */
+    /** Removes and returns the timers that are due, earliest first. */
     List<T> takeDue(long nanoTime) {
         List<T> due = new ArrayList<>();
         dropReplaced();
@@ -62,7 +62,7 @@ final class Timers<T> {
         return due;
     }
 
-    /** Entries held, replaced ones included. */
+    /** Returns the queue size, including replaced entries. */
     int size() {
         return queue.size();
     }

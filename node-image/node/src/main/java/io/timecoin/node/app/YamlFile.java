@@ -7,14 +7,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads YAML, and JSON as part of it; values are text as it was written. */
+/** Reads a YAML or JSON file, keeping scalar values as the text that was written. */
 final class YamlFile {
-    /** Bytes; thousands of peers fit. */
+    /** In bytes; enough for thousands of peers. */
     private static final int MAX_SIZE = 4 << 20;
 
     private YamlFile() {}
 
-    /** The file's tree; a missing node for an empty file. */
+    /** Returns the file's tree, or a missing node for an empty file. */
     static JsonNode read(Path file) throws BadConfiguration {
         try {
             List<JsonNode> documents =

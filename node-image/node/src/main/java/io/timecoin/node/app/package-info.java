@@ -1,4 +1,4 @@
-/** The process: configuration, keys, the loop that performs effects, start and stop. */
+/** The entry point of the {@code time-node} process. */
 @NullMarked
 package io.timecoin.node.app;
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * One JSON object per line in the Elastic Common Schema. The fields of an event are top-level keys, and numbers and
- * booleans keep their type, so that a collector can filter by them.
+ * Formats each event as one line of JSON in the Elastic Common Schema. Its fields become top-level keys, and numbers
+ * and booleans keep their type, so that a collector can filter by them.
  */
 final class EcsLayout extends LayoutBase<ILoggingEvent> {
     private static final String ECS_VERSION = "8.11.0";

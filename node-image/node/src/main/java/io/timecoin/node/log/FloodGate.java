@@ -3,9 +3,9 @@ package io.timecoin.node.log;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Lets few lines of one kind through in each minute, since peers can cause as many as they like. */
+/** Rate-limits one kind of log line per minute, because peers can trigger any number of them. */
 final class FloodGate {
-    /** Lines of one kind per window: enough to see what goes on. */
+    /** Lines allowed per window: enough to diagnose a problem. */
     static final int LINES = 10;
 
     static final Duration WINDOW = Duration.ofMinutes(1);
@@ -14,7 +14,7 @@ final class FloodGate {
     private int lines;
     private long withheld;
 
-    /** Whether a line may be written now; otherwise it counts as withheld. */
+    /** Returns whether a line may be written now; if not, counts it as withheld. */
     boolean admits(Instant now) {
         if (!now.isBefore(windowStart) && now.minus(WINDOW).isBefore(windowStart)) {
             if (lines == LINES) {
@@ -29,7 +29,7 @@ final class FloodGate {
         return true;
     }
 
-    /** Adds to an admitted line how many were withheld since the one before. */
+    /** Adds to an admitted line the number of lines withheld since the previous one. */
     Line finish(Line line) {
         if (withheld == 0) {
             return line;

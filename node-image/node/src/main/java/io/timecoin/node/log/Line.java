@@ -9,12 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** One log line: what happened in plain words, and its fields. Texts of peers become harmless here. */
+/** Builds one structured log line from a message and fields, sanitizing text that peers control. */
 final class Line {
-    /** Longest text of a peer in a line, in characters: enough to recognise it. */
+    /** Maximum length of a text field, in characters: enough to recognise it. */
     static final int MAX_TEXT = 200;
 
-    /** What could end a line, steer a terminal or change the reading direction. */
+    /** Characters that could end a line, control a terminal or change the text direction. */
     private static final Pattern UNPRINTABLE =
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
@@ -40,7 +40,7 @@ final class Line {
         return add(field, hash.toHex());
     }
 
-    /** In milliseconds, to the microsecond. */
+    /** Adds a duration in milliseconds, with microsecond precision. */
     Line with(String field, Duration duration) {
         return add(field + "Millis", TimeUnit.NANOSECONDS.toMicros(duration.toNanos()) / 1e3);
     }
@@ -49,13 +49,13 @@ final class Line {
         return add(field, value.name());
     }
 
-    /** Any text, also one that a peer chose: unprintable characters become '?', and it is cut to a bounded length. */
+    /** Adds untrusted text: it is truncated, and unprintable characters become '?'. */
     Line with(String field, String text) {
         String cut = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text;
         return add(field, UNPRINTABLE.matcher(cut).replaceAll("?"));
     }
 
-    /** Who a peer is: its name, where it can be dialled, which side dialled, and its identity once that is proven. */
+    /** Adds a peer's name, address and connection direction, and its node ID once authenticated. */
     Line with(PeerInfo peer) {
         Line line =
                 with("peer", peer.name())

@@ -14,7 +14,7 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.LoggerFactory;
 
-/** Sends the log to standard output, from the first line on without any file to read. Logback finds it as a service. */
+/** Configures Logback to write to standard output, without a configuration file. Logback loads it as a service. */
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
     @Override
     public ExecutionStatus configure(LoggerContext logs) {
@@ -23,7 +23,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** Changes the format of all lines from now on. */
+    /** Switches the format of all subsequent lines. */
     public static void use(LogFormat format) {
         LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
         write(

@@ -1,8 +1,8 @@
 package io.timecoin.node.log;
 
-/** How log lines look. */
+/** The supported log formats. */
 public enum LogFormat {
-    /** A line of text for people. */
+    /** Human-readable text. */
     TEXT,
     /** Logback's JSON, with the fields of an event as strings in a list. */
     JSON,

@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Every line that an operator reads about what the node does, in one place: what happened in plain words, with height,
- * round, peer and hash as fields. Collectors match the words, so they stay as they are. For the owner thread only.
+ * Turns the core's reports into log lines, with height, round, peer and hash as fields. Log collectors match the
+ * messages, so keep them stable. Use it only on the event loop.
  */
 public final class NodeLog {
-    /** Synced blocks between two lines about them: a day behind at 2 s blocks gives 43 lines. */
+    /** Synced blocks per INFO line: catching up one day of 2 s blocks logs 43 lines. */
     private static final long SYNC_LINE_EVERY = 1_000;
 
     private static final Logger CHAIN = LoggerFactory.getLogger("chain");
@@ -43,13 +43,13 @@ public final class NodeLog {
     private final PeerLog peers;
     private final FloodGate refusedMessages = new FloodGate();
 
-    /** @param clock limits the lines that peers can cause */
+    /** @param clock used to rate-limit the lines that peers can trigger */
     public NodeLog(InstantSource clock) {
         this.clock = clock;
         this.peers = new PeerLog(clock);
     }
 
-    /** Writes the line of a report. */
+    /** Logs a report. */
     public void write(NodeReport report) {
         switch (report) {
             case Peers(var peer) -> peers.write(peer);
@@ -89,7 +89,7 @@ public final class NodeLog {
                             .say("caught up with the peers");
             case EvidenceFound(Evidence evidence) -> write(evidence);
             case MessageRefused refused -> write(refused);
-            // Metrics tell how many; a round that starts late has its line.
+            // Metrics count these, and the start of a later round is logged.
             case TransactionHeldBack _, TimedOut _, NodeReport.Resent _ -> {}
             case OutputsDiffer differ ->
                     Line.at(Level.ERROR, CHAIN)

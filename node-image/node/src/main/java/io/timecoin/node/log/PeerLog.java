@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The lines about peers. Those that strangers can cause at will are limited per kind (see {@link FloodGate}). */
+/** Logs peer events. Those that any remote host can trigger are rate-limited per kind by {@link FloodGate}. */
 final class PeerLog {
     private static final Logger LOG = LoggerFactory.getLogger("peers");
 

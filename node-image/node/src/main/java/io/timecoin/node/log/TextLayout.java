@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.event.KeyValuePair;
 
-/** {@code 2026-11-20T10:00:02.031Z INFO  chain block committed height=5 hash=9f…}, times in UTC. */
+/** Formats text lines, in UTC: {@code 2026-11-20T10:00:02.031Z INFO  chain block committed height=5 hash=9f…}. */
 final class TextLayout extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
@@ -40,7 +40,7 @@ final class TextLayout extends LayoutBase<ILoggingEvent> {
         return Optional.ofNullable(event.getKeyValuePairs()).orElse(List.of());
     }
 
-    /** A value that would not stand as one word is put in quotes, so that no text can pass for another field. */
+    /** Quotes a value that is not a single token, so that it cannot be mistaken for another field. */
     private static String quoted(String value) {
         boolean word = !value.isEmpty() && value.chars().noneMatch(TextLayout::needsQuotes);
         return word ? value : '"' + value.replace('"', '\'') + '"';

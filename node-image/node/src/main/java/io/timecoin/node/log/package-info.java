@@ -1,4 +1,4 @@
-/** What people and programs read in a node's log: one line per event, with its fields. */
+/** Formats and writes the node's log: one structured line per event. */
 @NullMarked
 package io.timecoin.node.log;
 

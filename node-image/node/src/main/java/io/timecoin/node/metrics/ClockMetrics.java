@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** How this node's clock compares with those of its peers, and with the chain. */
+/** Exports the offset of this node's clock from its peers' clocks and from the newest block. */
 final class ClockMetrics {
     private static final double MILLIS_PER_SECOND = 1e3;
 

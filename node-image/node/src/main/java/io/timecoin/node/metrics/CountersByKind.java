@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A counter for each constant of an enum. All are there from the start, so that a rate can be taken of the first one. */
+/** Holds one counter per enum constant. All are registered at zero, so that a rate includes the first increment. */
 final class CountersByKind<E extends Enum<E>> {
     private final Map<E, Counter> counters;
 
-    /** @param counter makes the counter for a tag's value */
+    /** @param counter creates the counter for a tag value */
     CountersByKind(Class<E> kinds, Function<String, Counter> counter) {
         counters = new EnumMap<>(kinds);
         for (E kind : kinds.getEnumConstants()) {
@@ -23,7 +23,7 @@ final class CountersByKind<E extends Enum<E>> {
         Optional.ofNullable(counters.get(kind)).orElseThrow().increment();
     }
 
-    /** How a constant stands in metrics. */
+    /** Returns the tag value of a constant. */
     static String tag(Enum<?> kind) {
         return kind.name().toLowerCase(Locale.ROOT);
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
 
-/** What heartbeats say, by tier: a row for each masternode would be as many as there are, on each of them. */
+/** Exports masternode and rule set metrics. Heartbeats are grouped by tier to keep the cardinality low. */
 final class MasternodeMetrics {
     private final MultiGauge active;
     private final MultiGauge uptime;

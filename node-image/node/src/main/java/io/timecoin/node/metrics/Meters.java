@@ -12,7 +12,10 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Makes the meters of a node: one prefix, and help for each. Names are in dots; Prometheus adds units and {@code _total}. */
+/**
+ * Registers the node's metrics under one prefix, each with a help text. Names use dots; the Prometheus registry adds
+ * units and {@code _total}.
+ */
 final class Meters {
     private static final String PREFIX = "time.node.";
 
@@ -26,7 +29,7 @@ final class Meters {
         return Counter.builder(PREFIX + name).description(help).register(registry);
     }
 
-    /** A counter for each constant of an enum, in a tag. */
+    /** Registers one counter per enum constant, distinguished by a tag. */
     <E extends Enum<E>> CountersByKind<E> counters(
             String name, String help, String tag, Class<E> kinds) {
         return new CountersByKind<>(
@@ -38,7 +41,7 @@ final class Meters {
                                 .register(registry));
     }
 
-    /** A figure that one thread sets and another reads. */
+    /** Registers a gauge, and returns the thread-safe holder of its value. */
     AtomicLong figure(String name, String help, String... tags) {
         AtomicLong figure = new AtomicLong();
         Gauge.builder(PREFIX + name, figure, AtomicLong::get)
@@ -49,12 +52,12 @@ final class Meters {
         return figure;
     }
 
-    /** Figures that come and go as rows with their tags. */
+    /** Registers a gauge whose tagged series come and go. */
     MultiGauge rows(String name, String help) {
         return MultiGauge.builder(PREFIX + name).description(help).register(registry);
     }
 
-    /** A figure that is asked for when metrics are read; must be cheap and safe from any thread. */
+    /** Registers a gauge that is sampled at each scrape; the supplier must be cheap and thread-safe. */
     void watch(String name, String help, String unit, Supplier<Number> figure) {
         Gauge.builder(PREFIX + name, figure)
                 .description(help)
@@ -63,7 +66,7 @@ final class Meters {
                 .register(registry);
     }
 
-    /** A total that only grows and is asked for when metrics are read. */
+    /** Registers a counter with a unit that is sampled at each scrape. */
     void watchTotal(String name, String help, String unit, DoubleSupplier total) {
         FunctionCounter.builder(PREFIX + name, total, DoubleSupplier::getAsDouble)
                 .description(help)
@@ -72,9 +75,9 @@ final class Meters {
     }
 
     /**
-     * A count that only grows and is asked for when metrics are read.
+     * Registers a counter that is sampled at each scrape.
      *
-     * @param owner who counts; must live as long as the registry, which does not keep it alive
+     * @param owner the source of the count; the registry holds it weakly, so the caller must keep it alive
      */
     <T> void watchCount(
             String name, String help, T owner, ToDoubleFunction<T> total, String... tags) {
@@ -84,7 +87,7 @@ final class Meters {
                 .register(registry);
     }
 
-    /** Durations, counted in buckets with these upper ends. */
+    /** Registers a histogram of durations with these upper bucket bounds. */
     Timer timer(String name, String help, Duration... buckets) {
         return Timer.builder(PREFIX + name)
                 .description(help)

@@ -28,9 +28,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what the node reports. For the owner thread; anyone may read the registry. */
+/** Updates the node's metrics from the core's reports. Use it only on the event loop; any thread may scrape. */
 public final class NodeMetrics {
-    /** From a commit on one machine to one that missed a slot of ten minutes. */
+    /** Ranges from a commit on a single machine to one that missed a ten-minute slot. */
     private static final Duration[] COMMIT_BUCKETS = {
         Duration.ofMillis(5),
         Duration.ofMillis(10),
@@ -70,10 +70,10 @@ public final class NodeMetrics {
     private final AtomicLong rebuiltFor;
 
     /**
-     * For a node that starts here.
+     * Registers the metrics, and records the current time as the node's start.
      *
-     * @param clock tells when a block came
-     * @param blockIntervalSeconds time between two slots of the chain
+     * @param clock timestamps the arrival of blocks
+     * @param blockIntervalSeconds the time between two slots
      */
     public NodeMetrics(MeterRegistry registry, InstantSource clock, int blockIntervalSeconds) {
         this.clock = clock;
@@ -130,7 +130,7 @@ public final class NodeMetrics {
                         "Height at which the UTXO set was last rebuilt after a mismatch; 0 for never");
     }
 
-    /** Counts a report. */
+    /** Updates the metrics that a report affects. */
     public void count(NodeReport report) {
         switch (report) {
             case Peers(var peer) -> peers.count(peer);
@@ -162,28 +162,28 @@ public final class NodeMetrics {
         }
     }
 
-    /** Shows for which block the outputs were made anew last; 0 for none. */
+    /** Sets the height at which the UTXO set was last rebuilt; 0 for never. */
     public void showRebuild(long forHeight) {
         rebuiltFor.set(forHeight);
     }
 
-    /** Shows how many slots the chain has missed; a counter may not go back, even where the masternodes have corrected it. */
+    /** Sets the number of missed slots. A counter must not decrease, so a downward correction is ignored. */
     public void showMissedSlots(long count) {
         missedSlots.accumulateAndGet(count, Math::max);
     }
 
-    /** Shows what the node knows of the masternodes and their clocks. */
+    /** Updates the masternode and clock metrics. */
     public void show(NodeStatus status) {
         masternodes.show(status);
         clocks.show(status);
     }
 
-    /** Shows how much is in no block yet. */
+    /** Updates the mempool size metrics. */
     public void show(PoolSize size) {
         transactions.show(size);
     }
 
-    /** Counts what became of a transaction. */
+    /** Counts a change of a transaction's state. */
     public void count(FinalityNotice notice) {
         transactions.count(notice);
     }

@@ -27,9 +27,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what happens among the peers; reasons and faults are tags. */
+/** Exports peer connection metrics, with close reasons and faults as tags. */
 final class PeerMetrics {
-    /** Around the 10 ms that a handshake may take on one machine, up to the limit of 10 s. */
+    /** Ranges from a handshake on a single machine, about 10 ms, to the 10 s timeout. */
     private static final Duration[] HANDSHAKE_BUCKETS = {
         Duration.ofMillis(5),
         Duration.ofMillis(10),
@@ -39,10 +39,10 @@ final class PeerMetrics {
         Duration.ofSeconds(10)
     };
 
-    /** Rows of the connection matrix: above the largest set that one screen shows, and no flood of series. */
+    /** Maximum series of the connection matrix: more than a dashboard can show, while bounding cardinality. */
     private static final int MATRIX_ROWS = 256;
 
-    /** The version of a peer that speaks protocol v1 only and names none. */
+    /** The version label of a peer that speaks only protocol v1 and reports no version. */
     private static final String REFERENCE = "reference";
 
     private final Map<Direction, AtomicLong> peers = new EnumMap<>(Direction.class);

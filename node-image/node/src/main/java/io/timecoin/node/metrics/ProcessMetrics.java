@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Memory and processor time of the process: the few figures that tell whether it keeps its budget. They are read
- * without the platform's management beans, whose classes alone would take several megabytes.
+ * Exports the memory use and CPU time of the process. It avoids the JMX management beans, whose classes alone would
+ * take several megabytes.
  */
 public final class ProcessMetrics {
     /** The line VmRSS holds the resident memory in KiB (proc(5)). Only Linux has the file. */
@@ -17,7 +17,7 @@ public final class ProcessMetrics {
 
     private ProcessMetrics() {}
 
-    /** Adds the meters to a registry. */
+    /** Registers the metrics. */
     public static void register(MeterRegistry registry) {
         Meters meters = new Meters(registry);
         Runtime runtime = Runtime.getRuntime();

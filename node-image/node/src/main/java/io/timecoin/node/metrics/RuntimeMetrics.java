@@ -11,7 +11,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Measures the machinery around the core: event loop and store. Any thread may call. */
+/** Exports metrics of the runtime around the core, such as the event loop and the store. Thread-safe. */
 public final class RuntimeMetrics {
     /** A step takes microseconds; one above 100 ms delays votes. */
     private static final Duration[] STEP_BUCKETS = {
@@ -31,12 +31,12 @@ public final class RuntimeMetrics {
         Duration.ofSeconds(1)
     };
 
-    /** A check takes some hundred microseconds where the processor has nothing else to do. */
+    /** A verification takes a few hundred microseconds on an idle CPU. */
     private static final Duration[] CHECK_BUCKETS = {
         Duration.ofNanos(200_000), Duration.ofMillis(1), Duration.ofMillis(10)
     };
 
-    /** Two message delays and a synced write: milliseconds in one room, tenths of a second around the world. */
+    /** Two message delays and a synced write: milliseconds on a LAN, tenths of a second across the world. */
     private static final Duration[] FINALITY_BUCKETS = {
         Duration.ofMillis(10), Duration.ofMillis(50), Duration.ofMillis(250), Duration.ofSeconds(1)
     };
@@ -61,7 +61,7 @@ public final class RuntimeMetrics {
                         FINALITY_BUCKETS);
     }
 
-    /** Shows how many events wait for the owner thread, and for how long; other threads ask the suppliers. */
+    /** Exports the depth and the delay of the event loop's queue. The suppliers must be thread-safe. */
     public void watchInbox(IntSupplier depth, Supplier<Duration> delay) {
         meters.watch(
                 "event.loop.delay",
@@ -71,7 +71,7 @@ public final class RuntimeMetrics {
         meters.watch("inbox", "Events queued for the event loop", "events", depth::getAsInt);
     }
 
-    /** Shows when the certificate of the RPC port expires; other threads ask the supplier. */
+    /** Exports the expiry of the RPC port's certificate. The supplier must be thread-safe. */
     public void watchCertificate(Supplier<Optional<Instant>> expiry) {
         meters.watch(
                 "rpc.certificate.expiry.timestamp",
@@ -80,34 +80,34 @@ public final class RuntimeMetrics {
                 () -> expiry.get().map(Instant::getEpochSecond).orElse(0L));
     }
 
-    /** Shows the size of the data directory. */
+    /** Exports the size of the data directory. */
     public void watchData(Path directory) {
         meters.watch("data", "Size of the data directory", "bytes", () -> size(directory.toFile()));
     }
 
-    /** Nothing for what the store has removed meanwhile. */
+    /** A file that the store deletes during the scan counts as 0. */
     private static long size(File file) {
         return Optional.ofNullable(file.listFiles())
                 .map(files -> Stream.of(files).mapToLong(RuntimeMetrics::size).sum())
                 .orElseGet(file::length);
     }
 
-    /** A payment that a client sent to this node is final. */
+    /** Records the time to finality of a payment submitted to this node. */
     public void finalized(Duration took) {
         finality.record(took);
     }
 
-    /** The core has handled one event. */
+    /** Records the time that the core spent on one event. */
     public void stepped(Duration took) {
         steps.record(took);
     }
 
-    /** A signature was checked, by any thread. */
+    /** Records the duration of one signature verification. */
     public void checked(Duration took) {
         checks.record(took);
     }
 
-    /** The store has written one batch and synced it. */
+    /** Records the duration of one synced batch write. */
     public void stored(Duration took) {
         writes.record(took);
     }

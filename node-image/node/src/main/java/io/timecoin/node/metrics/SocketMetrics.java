@@ -8,13 +8,13 @@ import io.timecoin.node.net.SocketFigures;
 import io.timecoin.node.peers.PeerSettings;
 import io.timecoin.node.wire.WireLimits;
 
-/** Shows what the sockets come to, and the limits that they keep. */
+/** Exports socket statistics and the configured connection limits. */
 public final class SocketMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private SocketMetrics() {}
 
-    /** Adds the meters to a registry. */
+    /** Registers the socket statistics. */
     public static void register(MeterRegistry registry, SocketFigures figures) {
         Meters meters = new Meters(registry);
         meters.watchCount(
@@ -49,7 +49,7 @@ public final class SocketMetrics {
         }
     }
 
-    /** Adds the limits in force, so that a figure can be held against its limit. */
+    /** Registers the configured limits, so that usage can be compared with them. */
     public static void registerLimits(
             MeterRegistry registry, NetworkSettings sockets, PeerSettings peers) {
         Meters meters = new Meters(registry);

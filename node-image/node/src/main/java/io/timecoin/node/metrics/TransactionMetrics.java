@@ -4,7 +4,7 @@ import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.PoolSize;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what becomes of transactions. For the owner thread; anyone may read the registry. */
+/** Exports transaction outcomes and the mempool size. Use it only on the event loop; any thread may scrape. */
 final class TransactionMetrics {
     private enum Fate {
         ACCEPTED,

@@ -1,4 +1,4 @@
-/** What a node counts and measures, as Prometheus reads it; every meter is named {@code time_node_…}. */
+/** Exports the node's Prometheus metrics, all named {@code time_node_…}. */
 @NullMarked
 package io.timecoin.node.metrics;
 

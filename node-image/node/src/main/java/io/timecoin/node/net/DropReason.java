@@ -1,14 +1,14 @@
 package io.timecoin.node.net;
 
-/** Why the sockets gave up a connection by themselves. Metrics count by name. */
+/** The reasons for which the socket layer drops a connection. The names are metric labels. */
 public enum DropReason {
-    /** More waits to be written to the peer than may. */
+    /** The outbound queue exceeded its limit. */
     QUEUE_FULL,
-    /** The peer has taken nothing for too long. */
+    /** The peer read nothing within the write deadline. */
     NOT_READING,
-    /** The peer's unfinished line was the longest when those of all peers were too long. */
+    /** Partial messages of all peers exceeded their shared limit, and this peer's was the largest. */
     UNFINISHED_LINES,
-    /** The encryption that both sides agreed to did not come about. */
+    /** The negotiated encryption could not be established. */
     NOT_ENCRYPTED,
     /** The socket failed. */
     SOCKET_ERROR

@@ -3,17 +3,17 @@ package io.timecoin.node.net;
 import io.timecoin.node.wire.Encoding;
 import java.nio.ByteBuffer;
 
-/** What tells where a message ends: LF after a line of JSON, and a mark with the length before one in CBOR. */
+/** Frames messages: a JSON line ends with LF, and a CBOR message is prefixed with a marker and its length. */
 final class Framing {
-    /** Begins a message whose length follows in 4 bytes, highest first. No line of JSON begins so. */
+    /** Starts a length-prefixed message; a 4-byte big-endian length follows. No JSON line starts with this byte. */
     static final byte MARK = 0;
 
-    /** Bytes of the mark and the length. */
+    /** Size of the marker and the length. */
     static final int HEADER_BYTES = 1 + Integer.BYTES;
 
     private Framing() {}
 
-    /** A message as it goes to the socket. */
+    /** Returns the framed message. */
     static byte[] frame(byte[] message, Encoding encoding) {
         return switch (encoding) {
             case JSON ->

@@ -17,19 +17,19 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Encrypts connections with TLS 1.3. Its certificates tell nothing: who the peer is shows in the handshake inside, whose
- * signatures cover {@link #binding}.
+ * Encrypts peer connections with TLS 1.3. Certificates are not checked: the inner handshake authenticates the peer, and
+ * its signatures cover the channel {@link #binding}.
  */
 final class LinkEncryption {
     private static final String PROTOCOL = "TLSv1.3";
 
-    // Every release has these. Each further one costs a check against the security policy, and a
-    // group also a key pair.
+    // Every release supports these. Each extra one costs a security policy check, and a group also
+    // a key pair.
     private static final String CIPHER = "TLS_AES_128_GCM_SHA256";
     private static final String KEY_EXCHANGE = "x25519";
     private static final String SIGNATURE = "ed25519";
 
-    /** Above the seven days of RFC 8446, so that the server makes no session ticket. */
+    /** Exceeds the seven-day limit of RFC 8446, so that the server issues no session ticket. */
     private static final Duration SESSION_LIFETIME = Duration.ofDays(8);
 
     /** Channel binding of TLS 1.3 (RFC 9266). */
@@ -37,7 +37,7 @@ final class LinkEncryption {
 
     private static final int BINDING_LENGTH = 32;
 
-    /** Sessions kept to be resumed: none would be, since every connection is bound to its own. */
+    /** Sessions are never resumed, because every connection is bound to its own. */
     private static final int CACHED_SESSIONS = 1;
 
     private final SSLContext context;
@@ -46,7 +46,7 @@ final class LinkEncryption {
         this.context = context;
     }
 
-    /** Makes a fresh key for this process. Takes some 100 ms. */
+    /** Generates a new key for this process, which takes about 100 ms. */
     static LinkEncryption create() {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
@@ -63,7 +63,7 @@ final class LinkEncryption {
         }
     }
 
-    /** What encrypts one connection. Its time is limited by whoever waits for the handshake inside. */
+    /** Creates the TLS handler of one connection. It has no timeout, because that of the inner handshake covers it. */
     SslHandler newHandler(Direction direction) {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(direction == Direction.OUTBOUND);
@@ -76,14 +76,14 @@ final class LinkEncryption {
         return handler;
     }
 
-    /** A value that both ends of a connection and nobody else have, once its TLS handshake is done. */
+    /** Returns the channel binding, a value known only to both ends. The TLS handshake must be complete. */
     static Bytes binding(SslHandler handler) throws SSLException {
         ExtendedSSLSession session = (ExtendedSSLSession) handler.engine().getSession();
         return Bytes.of(
                 session.exportKeyingMaterialData(BINDING_LABEL, new byte[0], BINDING_LENGTH));
     }
 
-    /** Takes every certificate: none is what anybody relies on. */
+    /** Accepts every certificate, because authentication does not rely on them. */
     private static final class Anyone extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Cuts the stream into messages and passes them on as byte arrays: lines at LF, without it, and after the handshake
- * also messages that say their length ({@link Framing}). A last one that does not end is dropped: a broken connection
- * is no fault of the peer's.
+ * Splits the stream into messages as byte arrays: LF-terminated lines, without the LF, and after the handshake also
+ * length-prefixed messages ({@link Framing}). An incomplete last message is dropped silently, because a broken
+ * connection is not the peer's fault.
  */
 final class MessageDecoder extends ByteToMessageDecoder {
     private enum State {
-        /** Only lines of a handshake are expected. */
+        /** Only handshake lines are expected. */
         HANDSHAKE,
         HELD,
         OPEN,
-        /** The peer broke the limit: everything else is thrown away. */
+        /** The peer exceeded the limit, so all further input is discarded. */
         DISCARDING
     }
 
@@ -28,28 +28,28 @@ final class MessageDecoder extends ByteToMessageDecoder {
     private int scanned;
     private boolean anyLine;
 
-    /** The handshake is over: lines may have so many bytes. What was held comes with the next read. */
+    /** Sets the message size limit after the handshake. Held bytes are decoded at the next read. */
     void allowLines(int bytes) {
         if (state == State.HANDSHAKE || state == State.HELD) {
             state = State.OPEN;
             limit = bytes;
         } else if (state == State.OPEN) {
-            // Never lowered: a longer line may be on its way.
+            // Never lowered, because a longer line may be in flight.
             limit = Math.max(limit, bytes);
         }
     }
 
-    /** @param waits whether no further line is wanted now; whoever changes its mind has the decoder read on */
+    /** @param waits whether decoding is paused; the caller must trigger a read when it resumes */
     MessageDecoder(BooleanSupplier waits) {
         this.waits = waits;
     }
 
-    /** Bytes that a line may have now. */
+    /** Returns the current message size limit in bytes. */
     int limit() {
         return limit;
     }
 
-    /** Bytes of a line that has begun and not ended. */
+    /** Returns the number of bytes buffered but not yet decoded. */
     int unfinishedBytes() {
         return actualReadableBytes();
     }
@@ -108,18 +108,18 @@ final class MessageDecoder extends ByteToMessageDecoder {
         }
     }
 
-    /** The first line is too long by itself; a later message may follow a handshake that is being judged. */
+    /** Rejects an oversized first line. A later message is held: it may follow a handshake still being verified. */
     private void refuse(ChannelHandlerContext context) {
         boolean mayBeOver = state == State.HANDSHAKE && anyLine;
         state = mayBeOver ? State.HELD : State.DISCARDING;
         context.fireUserEventTriggered(mayBeOver ? Signal.HELD : Signal.TOO_LONG);
     }
 
-    /** What the decoder tells besides messages. */
+    /** The user events that the decoder fires. */
     enum Signal {
-        /** A line exceeds its limit; nothing is read any more. */
+        /** A message exceeds the limit; nothing more is decoded. */
         TOO_LONG,
-        /** A line exceeds the limit of the handshake, which may be over already: reading waits for a word on that. */
+        /** A message exceeds the handshake's limit, but the handshake may have succeeded; reads wait for its result. */
         HELD
     }
 }

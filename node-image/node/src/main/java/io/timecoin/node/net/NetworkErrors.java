@@ -8,7 +8,7 @@ import java.net.UnknownHostException;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 
-/** Says in a few words what went wrong with a socket. */
+/** Converts socket exceptions to short messages. */
 final class NetworkErrors {
     private NetworkErrors() {}
 

@@ -5,20 +5,20 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 
 /**
- * Limits and deadlines of the sockets.
+ * The limits and timeouts of peer sockets.
  *
- * @param listen port 0 takes any free one
- * @param connectTimeout of a dial
+ * @param listen port 0 selects an ephemeral port
+ * @param connectTimeout the timeout of a dial
  * @param writeDeadline a peer to which nothing could be written for this long is dropped
- * @param closeDeadline for a peer to take what is queued and to close its side
- * @param maxInbound connections that peers dialled
- * @param maxInboundPerAddress those of one address
- * @param maxUnfinishedBytes of lines that have begun and not ended, on all connections together; above it the one that
- *     holds most is dropped, since many peers with long lines that never end could fill the memory
- * @param maxAnswerBytes of messages that wait for one peer alone, on all connections together; above it the one that
- *     holds most is dropped, since a peer that asks and does not read could fill the memory
- * @param maxQueuedBytes waiting to be written to one peer; above it the peer is dropped
- * @param maxQueuedMessages likewise
+ * @param closeDeadline the time for a peer to read the queued messages and close its side
+ * @param maxInbound the limit of inbound connections
+ * @param maxInboundPerAddress the same limit per remote address
+ * @param maxUnfinishedBytes the limit of partially received messages across all connections; above it the largest
+ *     holder is dropped, because many endless lines could exhaust the memory
+ * @param maxAnswerBytes the limit of queued single-recipient messages across all connections; above it the largest
+ *     holder is dropped, because a peer that requests but does not read could exhaust the memory
+ * @param maxQueuedBytes the limit of one peer's outbound queue; above it the peer is dropped
+ * @param maxQueuedMessages the same limit in messages
  */
 public record NetworkSettings(
         InetSocketAddress listen,
@@ -31,12 +31,12 @@ public record NetworkSettings(
         long maxAnswerBytes,
         long maxQueuedBytes,
         int maxQueuedMessages) {
-    /** Bytes for the short lines of everybody beside one of the longest. */
+    /** Headroom for all peers' short messages in addition to one of maximum size. */
     private static final long SPARE_BYTES = 4L << 20;
 
     /**
-     * What a masternode uses: room for the largest set even on one machine, and for one of the longest lines in each
-     * direction within the memory that jvm.options gives it.
+     * Returns the production settings. They allow the largest masternode set on a single machine, and one message of
+     * maximum size in each direction within the memory set by jvm.options.
      */
     public static NetworkSettings defaults(InetSocketAddress listen) {
         return new NetworkSettings(

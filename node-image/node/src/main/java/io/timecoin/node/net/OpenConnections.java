@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/** The connections of a network, within its limits. Used by the network's thread alone, unless a method says otherwise. */
+/** Tracks the open peer connections and enforces shared limits. Confined to the I/O thread unless noted. */
 final class OpenConnections {
-    /** Small payments of all peers together that may wait at a light weight: 70 ms of work, which a vote waits behind. */
+    /** Small payments of all peers that may be queued at weight 1: 70 ms of work, by which a vote may be delayed. */
     static final int LIGHT_PLACES = 768;
 
     private final Semaphore lightPlaces = new Semaphore(LIGHT_PLACES);
@@ -48,7 +48,7 @@ final class OpenConnections {
         this.listener = listener;
     }
 
-    /** Takes a connection that has just been opened; false if there is no room for it. */
+    /** Adds a newly opened connection; returns false if an inbound limit is reached. */
     boolean add(PeerConnection connection) {
         if (connection.direction == Direction.INBOUND && !slots.take(connection.remote.host())) {
             figures.countTurnedAway();
@@ -61,12 +61,12 @@ final class OpenConnections {
         return true;
     }
 
-    /** False if all {@link #LIGHT_PLACES} are taken. */
+    /** Returns false if all {@link #LIGHT_PLACES} are in use. */
     boolean takeLightPlace() {
         return lightPlaces.tryAcquire();
     }
 
-    /** By the thread that handled the payment. */
+    /** Called by the thread that handled the payment. */
     void releaseLightPlace() {
         lightPlaces.release();
     }
@@ -79,13 +79,13 @@ final class OpenConnections {
         }
     }
 
-    /** A connection holds so many bytes of a line that has not ended. */
+    /** Records the bytes of partially received messages that a connection holds. */
     void holdsUnfinished(PeerConnection connection, long bytes) {
         unfinished.set(connection.id, bytes);
         figures.setUnfinished(unfinished.total());
     }
 
-    /** So many bytes wait for the peer of a connection alone. */
+    /** Records the bytes of single-recipient messages queued on a connection. */
     void holdsAnswers(PeerConnection connection, long bytes) {
         answers.set(connection.id, bytes);
     }
@@ -125,7 +125,7 @@ final class OpenConnections {
         return Bytes.of(nonce);
     }
 
-    /** Counts connections by the address that dialled; used by the thread of the network alone. */
+    /** Counts inbound connections by remote address. Confined to the I/O thread. */
     private static final class InboundSlots {
         private final int maxTotal;
         private final int maxPerAddress;
@@ -155,8 +155,8 @@ final class OpenConnections {
     }
 
     /**
-     * Memory of one kind that connections hold, each within a limit of its own: where all together hold too much, the one
-     * that holds most gives way. Used by the network's thread alone.
+     * Enforces a memory limit shared by all connections, by dropping the largest holder when the total exceeds it.
+     * Confined to the I/O thread.
      */
     private static final class HeldBytes {
         private final SortedMap<ConnectionId, Long> held = new TreeMap<>();
@@ -164,13 +164,13 @@ final class OpenConnections {
         private final Consumer<ConnectionId> giveWay;
         private long total;
 
-        /** @param giveWay drops a connection, which then holds nothing */
+        /** @param giveWay drops a connection, which releases its bytes */
         HeldBytes(long max, Consumer<ConnectionId> giveWay) {
             this.max = max;
             this.giveWay = giveWay;
         }
 
-        /** A connection holds so many bytes now, or none. */
+        /** Sets the number of bytes that a connection holds. */
         void set(ConnectionId connection, long bytes) {
             Long before = bytes == 0 ? held.remove(connection) : held.put(connection, bytes);
             total += bytes - (before == null ? 0 : before);
@@ -182,7 +182,6 @@ final class OpenConnections {
             }
         }
 
-        /** Bytes that all connections hold together. */
         long total() {
             return total;
         }

@@ -12,23 +12,23 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /**
- * What waits to be written to one peer: bounded, and dropped with its connection when the peer does not read. Used by
- * the connection's thread alone.
+ * Queues messages for one peer, and drops the connection if the queue overflows or the peer stops reading. Confined to
+ * the I/O thread.
  *
- * <p>Lines wait here, where one that goes to many peers is held once; only as much as the socket takes is copied for
- * it. So a peer that does not read costs little memory that others need to be written to.
+ * <p>A broadcast message is shared between queues, and only what the socket accepts is copied. A stalled peer therefore
+ * uses little of the buffer memory that other peers need.
  */
 final class OutboundQueue {
     /**
-     * Bytes given to the socket at once. Lines up to this length go as one piece (protocol.md, Reference nodes); longer
-     * ones never could.
+     * Maximum bytes per socket write. Lines up to this length are written in one piece (protocol.md, Reference nodes);
+     * longer ones never could be.
      */
     private static final int PIECE_BYTES = 16 * 1024;
 
     private static final class Line {
         final byte[] bytes;
 
-        /** Whether it waits for this peer alone, so that its memory is this peer's doing. */
+        /** Whether this peer is the only recipient, so that the memory is charged to it. */
         final boolean own;
 
         Line(byte[] bytes, boolean own) {
@@ -52,10 +52,10 @@ final class OutboundQueue {
     private Runnable whenEmpty = () -> {};
 
     /**
-     * An empty queue.
+     * Creates an empty queue.
      *
-     * @param ownBytesChanged hears how many bytes wait here that wait for this peer alone
-     * @param drop ends the connection at once for a reason
+     * @param ownBytesChanged receives the queued bytes of single-recipient messages
+     * @param drop closes the connection immediately with a reason
      */
     OutboundQueue(
             Channel channel,
@@ -70,12 +70,12 @@ final class OutboundQueue {
         this.drop = drop;
     }
 
-    /** Writes a line for this peer alone, LF included; it must not be changed any more. */
+    /** Queues a framed message for this peer only. The array must not be modified afterwards. */
     void write(byte[] line) {
         write(new Line(line, true));
     }
 
-    /** Writes a line that goes to other peers too, and is held once for all. */
+    /** Queues a framed message whose array is shared with other peers' queues. */
     void writeShared(byte[] line) {
         write(new Line(line, false));
     }
@@ -98,30 +98,30 @@ final class OutboundQueue {
         watch();
     }
 
-    /** Whether a line with these bytes waits to be written. */
+    /** Returns whether an identical message is queued. */
     boolean holds(byte[] line) {
         return lines.stream().anyMatch(waiting -> Arrays.equals(waiting.bytes, line));
     }
 
-    /** Whether all that was written is in the socket. */
+    /** Returns whether every queued message has been handed to the channel. */
     boolean isInSocket() {
         return lines.isEmpty();
     }
 
-    /** Runs the action once, when nothing waits any more. */
+    /** Runs the action once, when the queue has drained. */
     void finish(Runnable action) {
         whenEmpty = action;
         checkEmpty();
     }
 
-    /** The connection is gone, and what waited with it. */
+    /** Discards the queued messages of a closed connection. */
     void clear() {
         lines.clear();
         add(-queuedBytes);
         addOwn(-ownBytes);
     }
 
-    /** As much as the socket takes; whatever it has written makes room for more. */
+    /** Writes while the channel is writable; each completed write calls it again. */
     private void fillSocket() {
         while (!lines.isEmpty() && channel.isWritable()) {
             Line line = lines.element();

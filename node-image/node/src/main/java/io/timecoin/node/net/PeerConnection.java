@@ -24,29 +24,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** One socket, from open to closed, with one writer and one close path. Used by the network's thread alone. */
+/** Handles one peer socket from open to close, with one writer and one close path. Confined to the I/O thread. */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
-    /** The weight of a message that waits for the node; that of a small payment is 1 while few wait. */
+    /** Backpressure weight of an unhandled message; a small payment weighs 1 while few are queued. */
     private static final int WEIGHT =
             PeerNetwork.MAX_UNHANDLED_PAYMENTS / PeerNetwork.MAX_UNHANDLED;
 
-    /** Bytes of a message with a small payment: one or two signatures to check. */
+    /** Maximum size of a small payment's message, which has one or two signatures to verify. */
     private static final int SMALL_PAYMENT_BYTES = 512;
 
-    /** Weight at which reading goes on. */
+    /** Total unhandled weight at which reads resume. */
     private static final int RESUME_AT = PeerNetwork.MAX_UNHANDLED_PAYMENTS / 2;
 
     /**
-     * Messages that are encrypted and written together, for under load a tick sends many. In the clear each goes by
-     * itself: a reference node loses lines that come in parts (protocol.md, Reference nodes).
+     * Messages encrypted and flushed together, because a tick sends many under load. Without TLS each is flushed
+     * separately: a reference node loses lines that arrive in parts (protocol.md, Reference nodes).
      */
     private static final int WRITTEN_TOGETHER = 64;
 
     private enum State {
         OPEN,
-        /** Given up; its end is still to be reported. */
+        /** Dropped, but not yet reported as closed. */
         DROPPED,
-        /** Everything queued is being sent; what the peer still sends is thrown away. */
+        /** Flushing the queue; further input from the peer is discarded. */
         CLOSING,
         CLOSED
     }
@@ -58,7 +58,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final Channel channel;
     private final MessageDecoder lines = new MessageDecoder(this::isFull);
 
-    /** Does nothing; marks the place from where what is decrypted comes to the lines. */
+    /** A no-op handler that marks where decrypted bytes enter the decoder. */
     private final ChannelHandler beforeLines = new ChannelInboundHandlerAdapter();
 
     private final OpenConnections connections;
@@ -74,7 +74,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private boolean held;
     private boolean paused;
 
-    /** Set by the network's thread alone; whoever handles messages looks whether it waits for them. */
+    /** Whether reads are paused for unhandled messages. Written by the I/O thread, read by the handling thread. */
     private volatile boolean full;
 
     private String endReason = "closed by the peer";
@@ -109,36 +109,36 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return full;
     }
 
-    /** Puts the connection to work on its channel. */
+    /** Adds the handlers to the channel's pipeline. */
     void install() {
         channel.pipeline().addLast(beforeLines, lines, this);
     }
 
-    /** How the peer wants messages. */
+    /** Returns the encoding negotiated for messages to this peer. */
     Encoding encoding() {
         return encoding;
     }
 
-    /** Whether a line with these bytes still waits for the peer to read. */
+    /** Returns whether an identical message is still queued for the peer. */
     boolean hasQueued(byte[] line) {
         return queue.holds(line);
     }
 
-    /** Sends a line to this peer alone. */
+    /** Sends a framed message to this peer only. */
     void send(byte[] line) {
         if (state == State.OPEN) {
             queue.write(line);
         }
     }
 
-    /** Sends a line that goes to other peers too, and is held once. */
+    /** Sends a framed message whose array is shared with other connections. */
     void sendShared(byte[] line) {
         if (state == State.OPEN) {
             queue.writeShared(line);
         }
     }
 
-    /** The handshake is over: longer lines may come, up to so many bytes, and the peer takes messages so. */
+    /** Applies the message size limit, in bytes, and the encoding that the handshake negotiated. */
     void allowLines(int bytes, Encoding agreed) {
         encoding = agreed;
         held = false;
@@ -148,8 +148,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Encrypts everything from here on, after a last line in the clear. Bytes that came before are not to be taken for
-     * encrypted ones, or anyone on the way could put some there.
+     * Upgrades to TLS after an optional last plaintext line. Buffered input drops the connection: an on-path attacker
+     * could have injected it, and it must not be treated as encrypted.
      */
     void encrypt(Optional<byte[]> lastInTheClear, LinkEncryption encryption) {
         if (state != State.OPEN) {
@@ -178,15 +178,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Stops or resumes reading while the node is busy. */
+    /** Pauses or resumes reads for backpressure from the node. */
     void setPaused(boolean busy) {
         paused = busy;
         applyReading();
     }
 
     /**
-     * Sends what is queued, ends this side, and waits for the peer to end its own: closing a socket with unread data
-     * would reset it, and the peer could lose the last lines.
+     * Flushes the queue, half-closes the socket and waits for the peer to close its side. Closing a socket with unread
+     * data would reset it, and the peer could lose the last messages.
      */
     void close() {
         if (state != State.OPEN) {
@@ -262,7 +262,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                                 : WEIGHT;
                 if (unhandled.addAndGet(weight) >= PeerNetwork.MAX_UNHANDLED_PAYMENTS) {
                     full = true;
-                    // Those that were handled before that did not see it.
+                    // Recheck: messages handled before the flag was set will not trigger a resume.
                     full = unhandled.get() > RESUME_AT;
                     applyReading();
                 }
@@ -277,7 +277,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return message instanceof TransactionBroadcast && line.length <= SMALL_PAYMENT_BYTES;
     }
 
-    /** By the thread that handled the message. */
+    /** Called by the thread that handled the message. */
     private void onHandled(int weight) {
         if (weight < WEIGHT) {
             connections.releaseLightPlace();
@@ -287,7 +287,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             try {
                 channel.eventLoop().execute(this::readOn);
             } catch (RejectedExecutionException stopped) {
-                // After the shutdown there is nothing to read.
+                // The network has shut down, so there is nothing to read.
             }
         }
     }
@@ -316,7 +316,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         channel.config().setAutoRead(state == State.CLOSING || !(paused || held || full));
     }
 
-    /** Ends the connection at once. */
+    /** Closes the connection immediately. */
     void drop(DropReason reason, String detail) {
         if (state == State.OPEN) {
             state = State.DROPPED;
@@ -326,7 +326,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         endNow();
     }
 
-    /** Says so inside the encryption first, where there is one. */
+    /** Half-closes the socket, after sending close_notify if it uses TLS. */
     private void endOwnSide() {
         if (tls.isPresent()) {
             var _ = tls.get().closeOutbound();
@@ -334,7 +334,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         var _ = ((DuplexChannel) channel).shutdownOutput();
     }
 
-    /** How it went does not matter: the channel reports its end either way. */
+    /** The result is ignored, because the channel reports its closure either way. */
     private void endNow() {
         var _ = channel.close();
     }

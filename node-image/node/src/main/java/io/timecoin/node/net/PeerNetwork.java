@@ -37,23 +37,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The sockets between this node and its peers. All methods may be called from any thread and return at once, but for
- * {@link #listen()} and {@link #shutdown()}; what concerns one connection is done in the order of the calls.
+ * Manages the sockets between this node and its peers. All methods are thread-safe and, except {@link #listen()} and
+ * {@link #shutdown()}, non-blocking. Operations on one connection run in call order.
  */
 public final class PeerNetwork {
     /**
-     * Messages of one peer that wait for the node: enough to keep it busy, and so few that those of others do not wait
-     * long behind them, whatever they cost.
+     * Unhandled messages allowed per peer: enough to keep the node busy, but few enough that even expensive ones do not
+     * delay other peers for long.
      */
     public static final int MAX_UNHANDLED = 16;
 
-    /** The same for small payments, while few wait of all peers: to pause reading for 16 of them costs more than they do. */
+    /** The same limit for small payments while few are queued overall; pausing every 16 costs more than they do. */
     public static final int MAX_UNHANDLED_PAYMENTS = 192;
 
     private static final int BACKLOG = 512;
     private static final long SHUTDOWN_MILLIS = 2_000;
 
-    /** Pages and chunks of a small pool: 64 KiB chunks hold the buffers of reads; longer lines bypass it. */
+    /** Sizes a small buffer pool: 64 KiB chunks hold the read buffers, and longer messages bypass the pool. */
     private static final int PAGE_BYTES = 8_192;
 
     private static final int MAX_ORDER = 3;
@@ -79,7 +79,7 @@ public final class PeerNetwork {
     private final ChannelGroup channels = new DefaultChannelGroup(loop);
     private long lastConnection;
 
-    /** A network without connections that does not listen yet. */
+    /** Creates a network that has no connections and is not listening yet. */
     public PeerNetwork(NetworkSettings settings, MessageCodec codec, PeerNetworkListener listener) {
         this.settings = settings;
         this.codec = codec;
@@ -88,10 +88,10 @@ public final class PeerNetwork {
     }
 
     /**
-     * Accepts connections from now on.
+     * Starts accepting connections.
      *
-     * @return where, with the real port
-     * @throws IOException if the address cannot be had; the message says which one and why
+     * @return the bound address, with the actual port
+     * @throws IOException if the address cannot be bound; the message names it and the cause
      */
     public InetSocketAddress listen() throws IOException {
         ChannelFuture bound =
@@ -119,21 +119,21 @@ public final class PeerNetwork {
         return (InetSocketAddress) bound.channel().localAddress();
     }
 
-    /** Connects to a peer; the listener hears of the connection or of the failure. */
+    /** Connects to a peer, and reports the connection or the failure to the listener. */
     public void dial(PeerAddress address) {
-        // Looking up a name may block for seconds.
+        // DNS resolution may block for seconds.
         Thread.ofVirtual().name("resolve").start(() -> resolveAndConnect(address));
     }
 
     /**
-     * Makes several calls of this object on the network's thread, which then wakes once and writes once to each encrypted
-     * connection. They must not wait, and a later call that is made directly may overtake them.
+     * Batches several calls of this object on the I/O thread, which then wakes once and flushes each encrypted
+     * connection once. The calls must not block, and a later direct call may overtake them.
      */
     public void together(Runnable calls) {
         onLoop(calls);
     }
 
-    /** Queues a message for one peer; without effect once the connection is closed. */
+    /** Queues a message for one peer; does nothing if the connection is closed. */
     public void send(ConnectionId connection, Message message) {
         sendAll(List.of(connection), message);
     }
@@ -149,7 +149,7 @@ public final class PeerNetwork {
         }
     }
 
-    /** Consensus repeats these until the height is decided. */
+    /** Consensus resends these until the height is decided. */
     private static boolean isResent(Message message) {
         return message instanceof ConsensusMessage.BlockVote
                 || message instanceof ConsensusMessage.BlockProposal
@@ -157,7 +157,7 @@ public final class PeerNetwork {
                 || message instanceof ExtensionMessage.CompactProposal;
     }
 
-    /** Queues a message for several peers; it is encoded once for all that take it in the same way. */
+    /** Queues a message for several peers, serializing it once per encoding. */
     public void sendAll(Collection<ConnectionId> receivers, Message message) {
         List<ConnectionId> targets = List.copyOf(receivers);
         onLoop(() -> {
@@ -177,8 +177,8 @@ public final class PeerNetwork {
     }
 
     /**
-     * Encrypts a connection from here on; the side that was dialled sends a last message in the clear before. The
-     * listener hears when it is done.
+     * Upgrades a connection to TLS; the accepting side first sends a last plaintext message. The listener is notified
+     * on completion.
      */
     public void encrypt(ConnectionId connection, Optional<Message> lastInTheClear) {
         onLoop(() ->
@@ -190,7 +190,7 @@ public final class PeerNetwork {
                                         encryption())));
     }
 
-    /** Makes ready to encrypt while other things are done, so that the first connection need not wait for it. */
+    /** Initializes TLS in the background, so that the first connection need not wait for it. */
     public void prepareEncryption() {
         Thread.ofPlatform().daemon().name("tls").start(encryption);
     }
@@ -205,10 +205,10 @@ public final class PeerNetwork {
     }
 
     /**
-     * The handshake of a connection is complete.
+     * Applies the result of a completed handshake.
      *
-     * @param lineBytes that a message of the peer may have
-     * @param encoding of the messages that go to the peer
+     * @param lineBytes the size limit of messages from the peer
+     * @param encoding the encoding of messages to the peer
      */
     public void handshakeDone(ConnectionId connection, int lineBytes, Encoding encoding) {
         onLoop(() ->
@@ -217,14 +217,14 @@ public final class PeerNetwork {
                         .ifPresent(peer -> peer.allowLines(lineBytes, encoding)));
     }
 
-    /** Sends what is queued and ends the connection without a reset; nothing more is reported about it. */
+    /** Flushes the queue and closes the connection gracefully; the listener gets no further events for it. */
     public void close(ConnectionId connection) {
         onLoop(() -> connections.find(connection).ifPresent(PeerConnection::close));
     }
 
     /**
-     * Stops reading from all peers while the node cannot keep up, so that they slow down too. Lines already read may
-     * still come: up to 64 KiB for each connection.
+     * Stops reading from all peers, to apply backpressure. Messages already read may still be delivered: up to 64 KiB
+     * per connection.
      */
     public void pauseReading() {
         onLoop(() -> connections.setPaused(true));
@@ -235,15 +235,15 @@ public final class PeerNetwork {
         onLoop(() -> connections.setPaused(false));
     }
 
-    /** What the sockets are doing; always the same object. */
+    /** Returns the live socket statistics; always the same object. */
     public SocketFigures figures() {
         return connections.figures();
     }
 
-    /** Ends all connections without a reset, within the close deadline, and stops the network's thread. */
+    /** Closes all connections gracefully, within the close deadline, and stops the I/O thread. */
     public void shutdown() {
         channels.close(ChannelMatchers.isServerChannel()).awaitUninterruptibly();
-        // In two hops, as the calls of the last tick, which must not be overtaken.
+        // Queued in two hops like the calls of the last tick, so as not to overtake them.
         together(() -> connections.all().forEach(peer -> close(peer.id)));
         channels.newCloseFuture()
                 .awaitUninterruptibly(settings.closeDeadline().toMillis() + SHUTDOWN_MILLIS);
@@ -278,7 +278,7 @@ public final class PeerNetwork {
     }
 
     private void acceptFrom(Channel channel) {
-        // Nothing is known of a peer that has gone again before it could be looked at.
+        // The address is unavailable if the peer has already disconnected.
         if (channel.remoteAddress() instanceof InetSocketAddress remote) {
             String host = remote.getAddress().getHostAddress();
             install(channel, Direction.INBOUND, new PeerAddress(host, remote.getPort()));
@@ -309,7 +309,7 @@ public final class PeerNetwork {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException stopped) {
-            // After the shutdown there is nobody to send to.
+            // The network has shut down, so there is no peer to send to.
         }
     }
 

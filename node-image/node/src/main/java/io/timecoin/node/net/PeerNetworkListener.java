@@ -8,43 +8,43 @@ import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 
 /**
- * Hears what happens on the sockets, on a thread of the network that must not be blocked. What concerns one connection
- * comes in order: opened, then messages and refused lines, encrypted in between at most once, then at most one end.
+ * Receives socket events on the I/O thread, and must not block. A connection's events arrive in order: opened, then
+ * messages and rejected lines with at most one encryption event among them, then at most one close.
  */
 public interface PeerNetworkListener {
     /**
-     * A connection is open.
+     * Reports a new connection.
      *
-     * @param remote the dialled address, or the socket's address of a peer that dialled
-     * @param nonce 32 random bytes for this connection alone
+     * @param remote the dialled address, or the socket address of an inbound peer
+     * @param nonce 32 random bytes, unique to this connection
      */
     void connectionOpened(
             ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce);
 
     /**
-     * A connection is encrypted as {@link PeerNetwork#encrypt} ordered; messages from now on were.
+     * Reports that {@link PeerNetwork#encrypt} has completed; all later messages arrived encrypted.
      *
-     * @param binding a value of this encryption that both ends and nobody else have
+     * @param binding the TLS channel binding, known only to both ends
      */
     void connectionEncrypted(ConnectionId connection, Bytes binding);
 
     /**
-     * A message came.
+     * Delivers a message.
      *
-     * @param handled is to be run, by any thread, when the message has been dealt with: a connection has few that have
-     *     not, and is not read any further until they have
+     * @param handled must be run, on any thread, once the message is processed; a connection is not read while too many
+     *     of its messages are unhandled
      */
     void messageReceived(ConnectionId connection, Message message, Runnable handled);
 
     /**
-     * A line was no message. After {@link LineFault#TOO_LONG} nothing more is read from the connection, which waits to
-     * be closed.
+     * Reports a malformed line. After {@link LineFault#TOO_LONG} nothing more is read, and the listener must close the
+     * connection.
      */
     void lineRefused(ConnectionId connection, LineFault fault, String detail);
 
-    /** A connection ended without {@link PeerNetwork#close(ConnectionId)}. */
+    /** Reports that a connection ended other than by {@link PeerNetwork#close(ConnectionId)}. */
     void connectionClosed(ConnectionId connection, String reason);
 
-    /** No connection came of a dial. */
+    /** Reports a failed outbound connection attempt. */
     void dialFailed(PeerAddress address, String reason);
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the sockets of a node are doing and have come to since its start. The network's thread writes, any may read. */
+/** Holds socket statistics since the node started. The I/O thread writes them, and any thread may read them. */
 public final class SocketFigures {
     private final LongAdder turnedAway = new LongAdder();
     private final LongAdder pauses = new LongAdder();
@@ -44,32 +44,32 @@ public final class SocketFigures {
         unfinishedBytes.set(bytes);
     }
 
-    /** Connections of peers that found no room. */
+    /** Returns the number of inbound connections rejected by a limit. */
     public long turnedAway() {
         return turnedAway.sum();
     }
 
-    /** How often reading stopped because the node was busy. */
+    /** Returns how often reads were paused for backpressure. */
     public long pauses() {
         return pauses.sum();
     }
 
-    /** Bytes that wait to be written, to all peers together. */
+    /** Returns the bytes queued for all peers. */
     public long queuedBytes() {
         return queuedBytes.sum();
     }
 
-    /** Bytes of lines that have begun and not ended, of all peers together. */
+    /** Returns the bytes of partially received messages from all peers. */
     public long unfinishedBytes() {
         return unfinishedBytes.get();
     }
 
-    /** Time that the lines of all peers took to be read as messages, in nanoseconds. */
+    /** Returns the total time spent parsing peer messages, in nanoseconds. */
     public long parsingNanos() {
         return parsingNanos.sum();
     }
 
-    /** Connections given up for the reason. */
+    /** Returns the number of connections dropped for the reason. */
     public long dropped(DropReason reason) {
         return adder(reason).sum();
     }

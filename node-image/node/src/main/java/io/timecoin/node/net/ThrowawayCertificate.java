@@ -16,15 +16,15 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key pair for the life of a process, in the self-signed certificate that TLS asks of a server. It names nobody and
- * nobody checks it, so the few fields that X.509 demands are written here: Java reads certificates and makes none.
+ * Supplies the per-process key pair and self-signed certificate that a TLS server needs. The certificate is never
+ * verified. Its minimal X.509 fields are encoded here, because the JDK has no API to create certificates.
  */
 final class ThrowawayCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "throwaway";
     private static final String KEY_TYPE = "EdDSA";
     private static final String ALGORITHM = "Ed25519";
 
-    /** Tags of DER (X.690). */
+    /** DER tags (X.690). */
     private static final int SEQUENCE = 0x30;
 
     private static final int SET = 0x31;
@@ -35,7 +35,7 @@ final class ThrowawayCertificate extends X509ExtendedKeyManager {
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
 
-    /** Lengths from here on take a byte that says how many bytes of length follow. */
+    /** Lengths from this value up use the DER long form. */
     private static final int LONG_LENGTH = 0x80;
 
     private static final Bytes ED25519_ID = Bytes.fromHex("2b6570");
@@ -60,7 +60,7 @@ final class ThrowawayCertificate extends X509ExtendedKeyManager {
         return new ThrowawayCertificate(pair.getPrivate(), certificate);
     }
 
-    /** TBSCertificate of RFC 5280 in its first version: number, algorithm, issuer, validity, subject, key. */
+    /** Encodes a version 1 TBSCertificate (RFC 5280): serial number, algorithm, issuer, validity, subject, key. */
     private static Bytes content(Bytes publicKey) {
         Bytes name =
                 der(
@@ -101,7 +101,7 @@ final class ThrowawayCertificate extends X509ExtendedKeyManager {
         return Bytes.of(signer.sign());
     }
 
-    /** One element: its tag, its length, which is below 256 here, and its parts. */
+    /** Encodes one DER element, whose content must be shorter than 256 bytes. */
     private static Bytes der(int tag, Bytes... parts) {
         Bytes body = Bytes.EMPTY;
         for (Bytes part : parts) {

@@ -14,7 +14,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
-/** The kind of sockets that this machine does best. */
+/** Selects the Netty transport: epoll where available, otherwise NIO. */
 public record Transport(
         IoHandlerFactory handlers,
         Class<? extends ServerSocketChannel> serverChannel,
@@ -31,7 +31,7 @@ public record Transport(
                         NioSocketChannel.class);
     }
 
-    /** One thread: it parses some 100 MB a second, and every further one costs memory. */
+    /** Creates a single I/O thread: it parses about 100 MB a second, and each extra thread costs memory. */
     public EventLoopGroup newLoop(String thread) {
         return new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(thread), handlers);
     }

@@ -1,4 +1,4 @@
-/** Sockets between nodes: listening, dialling, lines, bounded queues and clean ends. */
+/** The peer-to-peer transport: listening, dialling, framing, TLS, bounded queues and graceful closes. */
 @NullMarked
 package io.timecoin.node.net;
 

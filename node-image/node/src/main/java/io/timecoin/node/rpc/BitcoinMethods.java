@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Methods that explorers, wallets and exporters made for Bitcoin Core call and the original node does not have: with
- * the names and shapes of Bitcoin Core, as far as they say something true here.
+ * Implements Bitcoin Core methods that explorers, wallets and exporters call but the reference node lacks. Names and
+ * result formats follow Bitcoin Core wherever they apply to this chain.
  */
 final class BitcoinMethods {
     private static final int MAX_TARGET = 1_008;
@@ -55,7 +55,7 @@ final class BitcoinMethods {
         return TextNode.valueOf(node.status().chain().headHash());
     }
 
-    /** One: a block that a quorum has signed has no rival. */
+    /** There is always one tip, because a block signed by a quorum cannot be forked. */
     private JsonNode tips() throws InterruptedException {
         NodeStatus.Chain chain = node.status().chain();
         var tips = Json.array();
@@ -71,7 +71,7 @@ final class BitcoinMethods {
         return LongNode.valueOf(node.status().peers().size());
     }
 
-    /** Null for an output that is spent, or that never was. */
+    /** Returns JSON null for a spent or unknown output. */
     private JsonNode output(Parameters parameters) throws CallException, InterruptedException {
         OutPoint outpoint =
                 new OutPoint(
@@ -112,7 +112,7 @@ final class BitcoinMethods {
         return json.put("coinbase", made.filter(place -> place.index() == 0).isPresent());
     }
 
-    /** Without a rate, as Bitcoin Core answers when it knows none: here no fee depends on the size. */
+    /** Returns no fee rate, like Bitcoin Core without an estimate: fees here do not depend on size. */
     private static JsonNode fee(Parameters parameters) throws CallException {
         long blocks = parameters.optionalWhole("conf_target", 1, 1, MAX_TARGET);
         ObjectNode json = Json.object();

@@ -9,7 +9,7 @@ import io.timecoin.node.store.TransactionPlace;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the transactions of a history for one call. Each block is read once, if its places follow each other. */
+/** Reads confirmed transactions for one call, caching the last block so that consecutive positions share a read. */
 final class BlockReader {
     private final NodeQuery node;
     private long height = -1;
@@ -27,11 +27,11 @@ final class BlockReader {
         this.node = node;
     }
 
-    /** Nothing if the block has been pruned since its place was read. */
+    /** Returns empty if the block has been pruned since the position was read. */
     Optional<Confirmed> at(TransactionPlace place) throws InterruptedException {
         if (place.height() != height) {
             height = place.height();
-            // In this order, a block that pruning has not reached yet comes with its undo data.
+            // Read the undo data first: if the block is still there afterwards, neither was pruned.
             spent = node.money().spentOutputs(height);
             block = node.block(height).map(CertifiedBlock::block);
         }

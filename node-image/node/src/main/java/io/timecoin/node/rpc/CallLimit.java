@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 
-/** How many calls a client address makes in a second: a token bucket for each, filled to two seconds' worth. */
+/** Rate-limits calls per client address, with a token bucket that holds two seconds' worth. */
 final class CallLimit {
-    /** Addresses remembered at once; one that was forgotten begins with a full bucket. */
+    /** Maximum addresses tracked; an evicted one starts again with a full bucket. */
     private static final int MAX_CLIENTS = 1_024;
 
     private static final int BURST_SECONDS = 2;
@@ -18,10 +18,10 @@ final class CallLimit {
     private final int callsPerSecond;
     private final LongSupplier nanoTime;
 
-    /** By the time of their last call. */
+    /** Ordered by the time of the last call. */
     private final Map<InetAddress, Bucket> buckets = new BoundedMap<>(MAX_CLIENTS);
 
-    /** @param nanoTime a clock that never goes back */
+    /** @param nanoTime a monotonic clock */
     CallLimit(int callsPerSecond, LongSupplier nanoTime) {
         this.callsPerSecond = callsPerSecond;
         this.nanoTime = nanoTime;
@@ -29,7 +29,7 @@ final class CallLimit {
 
     private record Bucket(double tokens, long at) {}
 
-    /** What is left to a client; any thread may take from it. */
+    /** Returns a client's budget, which is thread-safe. */
     CallBudget of(InetAddress client) {
         return calls -> take(client, calls);
     }

@@ -23,11 +23,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Methods about blocks, with the names and shapes of api.md and the right values (protocol.md, Reference nodes). */
+/** Implements the block methods of api.md, correcting the reference node's values (protocol.md, Reference nodes). */
 final class ChainMethods {
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
 
-    /** Heights in one answer; whoever wants more asks again above the last one. */
+    /** Maximum heights per response; a client pages by passing the last one as {@code above}. */
     private static final int MAX_CHANGES = 1_000;
 
     private final NodeQuery node;
@@ -71,7 +71,7 @@ final class ChainMethods {
         return lowest > 1 ? info.put("pruneheight", lowest) : info;
     }
 
-    /** The share of the highest known chain that this node holds. */
+    /** Returns this node's height as a fraction of the highest known height. */
     private static double progress(NodeStatus status) {
         long height = status.chain().height();
         long highest =
@@ -125,7 +125,7 @@ final class ChainMethods {
         return LedgerJson.certificate(certificate(parameters));
     }
 
-    /** Nodes that prune their blocks keep all certificates. */
+    /** Pruning nodes keep all certificates. */
     private CommitCertificate certificate(Parameters parameters)
             throws CallException, InterruptedException {
         long height = height(parameters, "height");
@@ -138,7 +138,7 @@ final class ChainMethods {
         return found(node.block(height), height).block();
     }
 
-    /** Of the block that a parameter names, by its height or by its hash. */
+    /** Returns the height of the block that a parameter identifies by height or by hash. */
     private long height(Parameters parameters, String name)
             throws CallException, InterruptedException {
         JsonNode asked = parameters.required(name);

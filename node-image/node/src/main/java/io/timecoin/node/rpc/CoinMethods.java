@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Methods about coins and who owns them, with the names and shapes of api.md. */
+/** Implements the methods for balances, unspent outputs and address history (api.md). */
 final class CoinMethods {
-    /** Addresses in one call; a larger wallet makes several. */
+    /** Maximum addresses per call; a larger wallet needs several calls. */
     private static final int MAX_ADDRESSES = 1_000;
 
-    /** Outputs in one answer, some 3 MB of JSON. */
+    /** Maximum outputs per response, about 3 MB of JSON. */
     private static final int MAX_OUTPUTS = 10_000;
 
     private static final int DEFAULT_HISTORY = 50;
@@ -61,7 +61,7 @@ final class CoinMethods {
                         coins::history));
     }
 
-    /** Of an address, or of this node's own: the original adds up everybody's coins. */
+    /** Returns the balance of an address, by default the node's own. The reference node sums all addresses. */
     private JsonNode balance(Parameters parameters) throws CallException, InterruptedException {
         String address =
                 parameters.has("address")
@@ -179,7 +179,7 @@ final class CoinMethods {
         return list;
     }
 
-    /** By a transaction the answer goes on in the middle of a block. */
+    /** A transaction ID as {@code before} lets a page continue in the middle of a block. */
     private TransactionPlace place(Parameters parameters) throws CallException {
         if (!parameters.required("before").isTextual()) {
             return new TransactionPlace(parameters.height("before"), 0);
@@ -193,7 +193,7 @@ final class CoinMethods {
                                 "before: no block has the transaction " + txid));
     }
 
-    /** The parameter {@code addresses}; empty if it is left out. */
+    /** Parses the {@code addresses} parameter; empty if it is omitted. */
     static Set<String> addresses(Parameters parameters, NodeQuery node) throws CallException {
         Set<String> addresses = new LinkedHashSet<>();
         for (String text : parameters.optionalTexts("addresses", MAX_ADDRESSES)) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Methods about this process, and about the methods themselves. */
+/** Implements {@code uptime}, {@code stop} and {@code rpc.discover}. */
 final class ControlMethods {
     private final NodeQuery node;
 
@@ -19,7 +19,7 @@ final class ControlMethods {
 
     static List<Method> of(NodeQuery node, Predicate<String> served) {
         ControlMethods control = new ControlMethods(node);
-        // Read when somebody asks for it: a node starts within a second.
+        // Loaded on demand, to keep startup under a second.
         Supplier<JsonNode> document = () -> OpenRpc.read().document(served);
         return List.of(
                 new Method("uptime", List.of(), _ -> control.uptime()),

@@ -13,14 +13,14 @@ import java.security.SecureRandom;
 import java.util.Set;
 
 /**
- * The credential that a node makes anew at each start: whoever can read the file may call. So programs of the node's own
- * user need no configuration, and nobody else on the machine gets in.
+ * The RPC credential that a node generates at each start and writes to a file that only its user can read. That user's
+ * programs need no configuration, and other local users have no access.
  */
 public final class Cookie {
-    /** The file's name in the data folder. */
+    /** The file's name in the data directory. */
     public static final String FILE_NAME = "rpc.cookie";
 
-    /** Where clients of Bitcoin Core look for a user and a password, written {@code user:password}. */
+    /** The file in which Bitcoin Core clients expect {@code user:password}. */
     private static final String BITCOIN_FILE_NAME = ".cookie";
 
     private static final String BITCOIN_USER = "__cookie__:";
@@ -39,7 +39,7 @@ public final class Cookie {
     }
 
     /**
-     * Writes a new secret, in place of that of an earlier start.
+     * Writes a new secret, replacing that of an earlier start.
      *
      * @throws IOException if the file cannot be written; the message names it
      */
@@ -61,17 +61,17 @@ public final class Cookie {
                 StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** What opens the port. */
+    /** Returns the secret as a bearer token. */
     public BearerToken token() {
         return new BearerToken(secret);
     }
 
-    /** Where the secret stands. */
+    /** Returns the path of the cookie file. */
     public Path file() {
         return file;
     }
 
-    /** Says nothing about the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "Cookie(" + file + ")";

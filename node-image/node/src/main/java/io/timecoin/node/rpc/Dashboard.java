@@ -7,12 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** A page for browsers that shows what {@code GET /status} tells. It is one file and asks nobody else for anything. */
+/** Serves a web page that displays {@code GET /status}. It is a single file and loads no external resources. */
 final class Dashboard {
     private static final String FILE = "dashboard.html";
     private static final String HTML = "text/html; charset=utf-8";
 
-    /** The page may run its own script, ask this port, and nothing else. */
+    /** Allows only inline scripts and styles, and requests to this server. */
     private static final String POLICY =
             "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline';"
                     + " connect-src 'self'; frame-ancestors 'none'; base-uri 'none'";

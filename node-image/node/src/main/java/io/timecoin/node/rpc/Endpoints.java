@@ -15,9 +15,9 @@ import io.timecoin.node.status.StatusCodec;
 import java.util.List;
 import java.util.Map;
 
-/** Everything that the port answers (api.md, Status). */
+/** Defines the HTTP routes of the RPC port (api.md, Status). */
 final class Endpoints {
-    /** The text format of Prometheus, which its scraper of any version accepts. */
+    /** The Prometheus text format, which every Prometheus version accepts. */
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
     private final NodeQuery node;
@@ -48,7 +48,7 @@ final class Endpoints {
                 calls("/rpc", jsonRpc));
     }
 
-    /** What a node answers that cannot start yet: it lives, and is not ready. */
+    /** Returns the routes of a node that cannot start yet: it is live but not ready. */
     static List<Route> waiting(String reason) {
         return List.of(
                 probe("/health/live", _ -> Response.json(200, Json.object().put("live", true))),
@@ -89,7 +89,7 @@ final class Endpoints {
         return Response.json(200, status);
     }
 
-    /** The four fields of the original API. */
+    /** Returns the four fields of the reference node's API. */
     private Response consensus() throws InterruptedException {
         NodeStatus status = node.status();
         int pending = node.finality(Finality::size).transactions();
@@ -103,7 +103,7 @@ final class Endpoints {
                         .put("finalized_transactions", finalized));
     }
 
-    /** Alive is a node whose owner thread answers: if it does not, only a restart helps. */
+    /** A node is live if its event loop responds; otherwise only a restart helps. */
     private Response live() throws InterruptedException {
         NodeStatus status = node.status();
         return Response.json(

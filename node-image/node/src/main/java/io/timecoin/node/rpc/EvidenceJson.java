@@ -10,7 +10,7 @@ import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.rpc.http.Json;
 import java.util.Locale;
 
-/** Evidence as {@code getevidence} shows it: who signed, and all that the two signatures cover. */
+/** Renders double-signing evidence for {@code getevidence}: the signer, and what the two signatures cover. */
 final class EvidenceJson {
     private EvidenceJson() {}
 

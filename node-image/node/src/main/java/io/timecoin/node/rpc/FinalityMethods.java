@@ -12,7 +12,7 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import java.util.List;
 
-/** Methods about finality: its proof, and the states of outputs. */
+/** Implements the methods for finality certificates and UTXO states. */
 final class FinalityMethods {
     private final NodeQuery node;
 

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /**
- * Runs each call within the caller's permissions and the node's memory. A call that is refused fails alone, not the batch
- * or the WebSocket that it came with.
+ * Enforces the caller's permissions and the node's memory budget on each call. A rejected call fails on its own,
+ * without affecting its batch or WebSocket.
  */
 final class GuardedCalls {
-    /** Methods that a client token does not open. */
+    /** Methods that a client token may not call. */
     private static final Set<String> ADMINISTRATIVE =
             Set.of(
                     "stop",
@@ -40,15 +40,15 @@ final class GuardedCalls {
                     "listtransfers",
                     "listunspent");
 
-    /** Each may take some 20 MB of heap for a full block. Further ones wait. */
+    /** Each may use about 20 MB of heap for a full block. Further calls wait. */
     private static final int BULKY_AT_ONCE = 2;
 
     private final Semaphore bulky = new Semaphore(BULKY_AT_ONCE, true);
 
     /**
-     * For the calls of one request or message. Its results can only be written by {@link Payload#of(JsonNode)}.
+     * Returns the invoker for one request or message. Only {@link Payload#of(JsonNode)} can serialize its results.
      *
-     * @param memory what the results are charged to
+     * @param memory the lease that results are charged to
      */
     Invoker invoker(boolean administrator, MemoryBudget.Lease memory) {
         return (method, parameters) -> {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** JSON-RPC over plain requests and over WebSockets: the same methods, and subscriptions on the latter. */
+/** Serves JSON-RPC over HTTP and WebSockets. Subscriptions are available only on WebSockets. */
 final class JsonRpcEndpoint {
     private final Predicate<String> served;
     private final List<Method> methods;
@@ -44,7 +44,7 @@ final class JsonRpcEndpoint {
                         .toList());
     }
 
-    /** Answers a plain request, whatever type its content claims to have: few clients say that it is JSON. */
+    /** Handles an HTTP request regardless of its content type, because few clients declare JSON. */
     Response call(Request request) throws InterruptedException {
         Optional<String> encoding =
                 request.header(HttpHeaderNames.CONTENT_ENCODING)
@@ -59,7 +59,7 @@ final class JsonRpcEndpoint {
                 .orElseGet(Response::noContent);
     }
 
-    /** Serves a WebSocket. */
+    /** Opens the session of a WebSocket. */
     SocketEndpoint.Session open(Request handshake, MemoryBudget memory, Runnable wake) {
         SubscribedClient subscribed = new SubscribedClient(feed, memory, wake);
         return new Session(

@@ -22,15 +22,15 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Coins and transactions as they stand with everything pending on top of the chain. */
+/** Provides a view of outputs and transactions that overlays the mempool on the chain. */
 record Ledger(NodeQuery node) {
     /** A transaction in a block. */
     record Confirmed(Transaction transaction, Block block) {}
 
     /**
-     * The outputs of addresses that no final transaction spends, as of one moment.
+     * Streams a consistent snapshot of the addresses' outputs that no final transaction spends.
      *
-     * @param after the last output of an earlier answer, to continue from there
+     * @param after the last output of the previous page
      */
     <T> T outputs(
             Set<String> addresses,
@@ -51,7 +51,7 @@ record Ledger(NodeQuery node) {
                                         .after(after)));
     }
 
-    /** The addresses that signed these inputs, each once. */
+    /** Returns the distinct addresses that signed these inputs. */
     static Stream<String> senders(Stream<TxInput> inputs, NetworkType network) {
         return inputs.flatMap(input -> SpendProof.parse(input.scriptSig()).stream())
                 .map(SpendProof::key)
@@ -59,7 +59,7 @@ record Ledger(NodeQuery node) {
                 .map(key -> Address.of(key, network).toString());
     }
 
-    /** The masternode that an output with this script registers. */
+    /** Returns the masternode that an output with this script registers, if any. */
     static Optional<Member> registered(Bytes script, NetworkType network) {
         return MembershipRecord.parse(script, network).orElse(null)
                         instanceof MembershipRecord.Join join
@@ -67,14 +67,14 @@ record Ledger(NodeQuery node) {
                 : Optional.empty();
     }
 
-    /** The transaction at a place in the chain; nothing if this node has not kept the block. */
+    /** Returns the transaction at a position in the chain; empty if this node does not have the block. */
     Optional<Confirmed> at(TransactionPlace place) throws InterruptedException {
         return node.block(place.height())
                 .map(CertifiedBlock::block)
                 .map(block -> new Confirmed(block.transactions().get(place.index()), block));
     }
 
-    /** Units of 10^-8 TIME that a transaction pays to an address. */
+    /** Returns the amount that a transaction pays to an address, in units of 10^-8 TIME. */
     static long received(Transaction transaction, String address) {
         return transaction.outputs().stream()
                 .filter(output -> isOf(output.scriptPubkey(), address))
@@ -86,7 +86,7 @@ record Ledger(NodeQuery node) {
         return OutputOwner.account(scriptPubkey).equals(Bytes.utf8(address));
     }
 
-    /** Units of 10^-8 TIME of an address that a transaction in a block spends. */
+    /** Returns the amount that a confirmed transaction spends from an address, in units of 10^-8 TIME. */
     static long spent(BlockReader.Confirmed confirmed, String address) {
         return confirmed.transaction().spends().stream()
                 .flatMap(input -> Stream.ofNullable(confirmed.spent().get(input)))

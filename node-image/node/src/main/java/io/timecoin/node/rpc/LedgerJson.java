@@ -18,14 +18,14 @@ import io.timecoin.node.rpc.http.Json;
 import java.math.BigInteger;
 import java.util.List;
 
-/** What stands in the chain as methods show it (api.md). */
+/** Renders blocks, transactions, certificates and outputs as JSON-RPC results (api.md). */
 final class LedgerJson {
     private LedgerJson() {}
 
     /**
-     * A block as {@code getblock} shows it, with its real hash.
+     * Renders a block for {@code getblock}, with its real hash.
      *
-     * @param head height of the newest block, from which confirmations are counted
+     * @param head the height of the newest block, from which confirmations are counted
      */
     static ObjectNode block(Block block, long head) {
         ArrayNode ids = Json.array();
@@ -33,7 +33,7 @@ final class LedgerJson {
         return block(block, head, ids);
     }
 
-    /** With whole transactions instead of their ids. As one tree, those of a full block would take 40 MB. */
+    /** Includes full transactions instead of IDs, rendered lazily: a full block's tree would take 40 MB. */
     static ObjectNode blockWithTransactions(Block block, long head) {
         return block(block, head, Json.lazyArray(block.transactions(), LedgerJson::transaction));
     }
@@ -58,7 +58,7 @@ final class LedgerJson {
         return new BigInteger(Long.toUnsignedString(amount));
     }
 
-    /** Alone, or within a block. */
+    /** Renders a transaction, on its own or as part of a block. */
     static ObjectNode transaction(Transaction transaction) {
         Bytes image = Bincode.encode(transaction);
         ObjectNode json =
@@ -86,7 +86,7 @@ final class LedgerJson {
         return json.put("hex", image.toHex());
     }
 
-    /** A commit certificate as {@code getblockproof} shows it: enough to check it with the public keys of the members. */
+    /** Renders a commit certificate for {@code getblockproof}, with enough to verify it against the voters' keys. */
     static ObjectNode certificate(CommitCertificate certificate) {
         ObjectNode json =
                 Json.object()
@@ -105,7 +105,7 @@ final class LedgerJson {
         return json;
     }
 
-    /** What a masternode is registered with. */
+    /** Renders a masternode's registration. */
     static ObjectNode masternode(Member member) {
         return Json.object()
                 .put("public_key", member.publicKey().toHex())
@@ -114,7 +114,7 @@ final class LedgerJson {
                 .put("reward_address", member.rewardAddress());
     }
 
-    /** The state of an output, with the names of protocol.md, Types. */
+    /** Renders the state of an output, with the state names of protocol.md, Types. */
     static ObjectNode output(OutPoint outpoint, UtxoState state) {
         ObjectNode json =
                 Json.object()

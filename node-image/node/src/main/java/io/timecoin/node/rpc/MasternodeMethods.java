@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Methods about the masternodes of the chain, with the names and shapes of api.md. */
+/** Implements the methods for masternodes, heartbeats and evidence (api.md). */
 final class MasternodeMethods {
     private static final double PERCENT = 100;
 
@@ -44,10 +44,10 @@ final class MasternodeMethods {
                 new Method("getconsensusinfo", List.of(), _ -> masternodes.consensus()));
     }
 
-    /** Also a masternode whose registration waits in the queue or in the mempool. */
+    /** Also finds a masternode whose registration is queued or still in the mempool. */
     private JsonNode registered(Parameters parameters) throws CallException, InterruptedException {
         PublicKey key = new PublicKey(parameters.hash("public_key").bytes());
-        // Read in the order in which a registration moves, so that it is seen in one of the places.
+        // Read in the order that a registration advances, so that it cannot be missed.
         Stream<Bytes> inMempool =
                 node.finality(finality -> finality.contents().pending()).stream()
                         .flatMap(one -> one.transaction().outputs().stream())
@@ -142,7 +142,7 @@ final class MasternodeMethods {
     /**
      * A registered masternode as this node sees it.
      *
-     * @param heartbeats attested ones, which only voters have
+     * @param heartbeats the attested heartbeats, which only voters have
      */
     private record Listed(
             Member member,
@@ -155,7 +155,7 @@ final class MasternodeMethods {
         }
     }
 
-    /** The voters, then the standbys. */
+    /** Lists the voters, then the standbys. */
     private List<Listed> listed() throws InterruptedException {
         NodeStatus status = node.status();
         Map<String, Member> registered =
@@ -193,7 +193,7 @@ final class MasternodeMethods {
                 Optional.of(heartbeats));
     }
 
-    /** Those of the genesis are registered since the chain began; of others the height is not kept. */
+    /** Returns the genesis time for genesis members; the registration time of others is not stored. */
     private Optional<Long> registeredAt(MemberSet first, Member member) {
         return Optional.of(node.genesis().genesisTime())
                 .filter(_ -> first.contains(member.publicKey()));
@@ -225,7 +225,7 @@ final class MasternodeMethods {
                 .put("total_uptime", masternode.uptimeSeconds().orElse(null));
     }
 
-    /** Uptime is what this node has seen of it since its process started; null stands where it cannot know. */
+    /** Uptime covers what this node has observed since it started; unknown values are null. */
     private static ObjectNode entry(Listed masternode, Optional<Long> registered) {
         Member member = masternode.member();
         return Json.object()

@@ -19,9 +19,9 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import java.util.List;
 
-/** Methods that bring in transactions and show those that are in no block yet (api.md). */
+/** Implements the methods that submit transactions and inspect the mempool (api.md). */
 final class MempoolMethods {
-    /** Bytes; the original names this limit and does not enforce it, and clients expect the field. */
+    /** In bytes. The reference node reports this limit without enforcing it, and clients expect the field. */
     private static final long MAX_MEMPOOL = 300_000_000;
 
     private final NodeQuery node;
@@ -58,7 +58,7 @@ final class MempoolMethods {
         };
     }
 
-    /** A parameter that must be the bytes of a transaction in hex. */
+    /** Decodes a required parameter that holds a hex-encoded transaction. */
     static Transaction transaction(Parameters parameters, String name) throws CallException {
         String hex = parameters.text(name);
         try {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Every method that needs no subscription. */
+/** Lists all JSON-RPC methods except those for subscriptions. */
 final class Methods {
     private Methods() {}
 
-    /** @param served which methods are served, by name: the document that a client discovers lists no others */
+    /** @param served selects the enabled methods by name; {@code rpc.discover} lists only those */
     static List<Method> of(NodeQuery node, Predicate<String> served) {
         return Stream.of(
                         ChainMethods.of(node),

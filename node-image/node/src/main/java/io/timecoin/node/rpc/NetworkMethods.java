@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Methods about this node and its connections, with the names and shapes of api.md. */
+/** Implements the methods for network information, peers and address validation (api.md). */
 final class NetworkMethods {
-    /** Services that the original node claims, in the numbering of Bitcoin; clients expect the field. */
+    /** The Bitcoin service flags that the reference node advertises; clients expect the field. */
     private static final String SERVICES = "0000000000000409";
 
     private static final Pattern RELEASE =
@@ -72,7 +72,7 @@ final class NetworkMethods {
                 .put("warnings", "");
     }
 
-    /** Strictly, as the original does not (protocol.md, Keys): the checksum must fit, and the network be this one. */
+    /** Checks the checksum and the network, unlike the reference node (protocol.md, Keys). */
     private JsonNode validateAddress(Parameters parameters)
             throws CallException, InterruptedException {
         String text = parameters.text("address");
@@ -95,7 +95,7 @@ final class NetworkMethods {
         }
     }
 
-    /** One entry for each connection; the original lists known masternodes instead. */
+    /** Returns one entry per connection; the reference node lists known masternodes instead. */
     private JsonNode peers() throws InterruptedException {
         NodeStatus status = node.status();
         List<Member> members = node.members().members();
@@ -131,7 +131,7 @@ final class NetworkMethods {
         return "/time-node:" + version + "/";
     }
 
-    /** A version as one number, as clients of Bitcoin read it: 1.2.3 is 1020300; 0 for a tag of another form. */
+    /** Encodes a version as a Bitcoin-style number: 1.2.3 is 1020300. Returns 0 for any other format. */
     private static long number(String version) {
         Matcher parts = RELEASE.matcher(version);
         return parts.lookingAt()

@@ -25,13 +25,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Tells subscribers what the node reports.
+ * Publishes the core's reports as notifications to subscribers.
  *
- * @param blocks a committed block by its height, for the owner thread
+ * @param blocks looks up a committed block by height; called on the event loop
  */
 public record NodeNotices(
         NoticeFeed feed, NetworkType network, LongFunction<Optional<Block>> blocks) {
-    /** Called by the owner thread with each report. */
+    /** Called on the event loop for each report. */
     public void publish(NodeReport report) {
         switch (report) {
             case NodeReport.BlockCommitted committed -> block(committed.height(), committed.hash());
@@ -57,7 +57,7 @@ public record NodeNotices(
         }
     }
 
-    /** Called by the owner thread with each change of a transaction or an output. */
+    /** Called on the event loop for each change of a transaction or an output. */
     public void publish(FinalityNotice notice) {
         if (feed.isWanted(topicOf(notice))) {
             tell(notice);
@@ -123,7 +123,7 @@ public record NodeNotices(
                 () -> addresses(transaction));
     }
 
-    /** A subscriber by address hears of rewards here: a coinbase passes through no mempool. */
+    /** Address subscribers learn of rewards here, because a coinbase never enters the mempool. */
     private void block(long height, Hash hash) {
         feed.publish(
                 Topic.BLOCKS,

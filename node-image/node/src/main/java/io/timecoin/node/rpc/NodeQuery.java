@@ -24,98 +24,97 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What the HTTP side asks of the node. Calls come from virtual threads and may wait for the owner thread; a call that
- * takes too long is interrupted and its client is told that the node does not answer.
+ * The interface through which the RPC layer accesses the node. Calls come from virtual threads and may block on the
+ * event loop; a call that takes too long is interrupted, and its client gets a timeout error.
  *
- * <p>Any method may throw {@link NodeUnavailableException} when the node cannot answer now.
+ * <p>Any method may throw {@link NodeUnavailableException} if the node cannot respond now.
  */
 public interface NodeQuery {
-    /** A snapshot by the owner thread, taken now; reads no disk. */
+    /** Returns a fresh status snapshot from the event loop, without reading the disk. */
     NodeStatus status() throws InterruptedException;
 
-    /** Why pruning or a migration has failed, until a retry succeeds. */
+    /** Returns why pruning or a migration has failed, until a retry succeeds. */
     Optional<String> housekeepingFailure();
 
-    /** The masternodes that decide the next height. */
+    /** Returns the registered masternodes, both voters and standbys. */
     MemberSet members() throws InterruptedException;
 
-    /** What is known of the heartbeats of those masternodes, in the same order. */
+    /** Returns the heartbeat statistics of the voters. */
     List<HeartbeatView> heartbeats() throws InterruptedException;
 
-    /** What proves masternodes faulty, read from the disk. */
+    /** Reads the stored evidence of double-signing. */
     List<Evidence> evidence() throws InterruptedException;
 
-    /** A committed block, or nothing above the head. */
+    /** Returns a committed block; empty if it is above the head or not stored. */
     Optional<CertifiedBlock> block(long height) throws InterruptedException;
 
-    /** What proves a committed block, also if this node has not kept the block. */
+    /** Returns a block's commit certificate, even if the block is pruned. */
     Optional<CommitCertificate> certificate(long height) throws InterruptedException;
 
-    /** The height of a committed block by its hash, also if this node has not kept the block. */
+    /** Returns the height of a committed block, even if the block is pruned. */
     Optional<Long> heightOf(Hash block) throws InterruptedException;
 
-    /** The lowest height above the first block whose block this node has; 1 if it has all. */
+    /** Returns the lowest height above the genesis whose block is stored; 1 if none is missing. */
     long lowestBlock() throws InterruptedException;
 
     /**
-     * Heights of blocks that changed anything about the masternodes, from the lowest.
+     * Returns the heights of blocks that changed the membership, in ascending order.
      *
-     * @param above only higher ones
+     * @param above the exclusive lower bound
      */
     List<Long> membershipChanges(long above, int limit) throws InterruptedException;
 
-    /** The network's settings. */
     Genesis genesis();
 
-    /** Where the coins of this node's own key are. */
+    /** Returns the address of this node's own key. */
     Address ownAddress();
 
-    /** The network's id: the hash of its first block, which every signature of a spend binds. */
+    /** Returns the chain ID: the genesis hash, which every spend signature covers. */
     Hash chainId();
 
-    /** Outputs that lock the collateral of masternodes. */
+    /** Returns the outputs that lock masternode collateral. */
     Set<OutPoint> collateral() throws InterruptedException;
 
-    /** Brings a transaction to the network, after those of earlier calls. It does not wait. */
+    /** Submits a transaction without blocking. Transactions are processed in call order. */
     Submitted submit(Transaction transaction);
 
-    /** What the chain says of transactions and outputs, read from the disk. */
+    /** Returns the on-disk index of confirmed transactions and outputs. */
     LedgerIndex money();
 
     /**
-     * Asks what is pending and final, answered by the owner thread.
+     * Queries the mempool and finality state on the event loop.
      *
-     * @param question returns immutable data only: it runs on the owner thread, and what it is given stays there
+     * @param question must return immutable data, and must not let its argument escape the event loop
      */
     <T> T finality(Function<Finality, T> question) throws InterruptedException;
 
-    /** Lets formats and chain rules move on to this node's version; there is no way back afterwards. */
+    /** Irreversibly allows storage formats and the rule set to advance to this node's version. */
     Finalization finalizeVersion() throws InterruptedException;
 
-    /** What the node has stored about recoveries. */
+    /** Returns the node's stored recovery state. */
     RecoveryState recovery() throws InterruptedException;
 
-    /** The recoveries of the node's chain up to its head, oldest first. */
+    /** Returns the recoveries in the node's chain up to its head, oldest first. */
     List<RecoveryId> recoveries() throws InterruptedException;
 
-    /** Takes a step of a recovery; the answer comes when its writes are on disk. */
+    /** Performs a recovery step, and returns once its writes are on disk. */
     RecoveryAnswer recover(RecoveryRequest request) throws InterruptedException;
 
-    /** Ends the process cleanly, soon; returns at once. */
+    /** Requests an immediate clean shutdown, without waiting for it. */
     void stop();
 
-    /** A transaction on its way into the mempool. */
+    /** A submitted transaction whose admission to the mempool is pending. */
     @FunctionalInterface
     interface Submitted {
-        /** Waits until it is checked. */
+        /** Waits until the transaction is accepted or rejected. */
         SubmissionOutcome await() throws InterruptedException;
     }
 
     /**
-     * The outcome of telling a node that its rollout is complete (rollouts.md, When it fails).
+     * The result of finalizing a node's version after its rollout (rollouts.md, When it fails).
      *
-     * @param version the version that is final now
-     * @param changed false if it was final before, so that nothing was done
+     * @param version the finalized version
+     * @param changed false if it was already final
      */
     record Finalization(String version, boolean changed) {}
 }

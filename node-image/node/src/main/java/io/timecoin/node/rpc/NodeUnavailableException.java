@@ -1,13 +1,15 @@
 package io.timecoin.node.rpc;
 
-/** The node cannot answer now, e.g. because it shuts down; clients see the message with status 503, or as an error of
- * their call. */
+/**
+ * Signals that the node cannot respond now, for example during shutdown. Clients get the message with status 503, or as
+ * a JSON-RPC error.
+ */
 public final class NodeUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String message;
 
-    /** @param message why, in words for the client */
+    /** @param message the reason, shown to the client */
     public NodeUnavailableException(String message) {
         super(message);
         this.message = message;

@@ -17,14 +17,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Tells of all unspent outputs. That reads each of them, so it is done once at a time, by a thread of its own; where it takes
- * longer than a client may wait, a later call has its answer.
+ * Implements {@code gettxoutsetinfo}. It scans the whole UTXO set, so one scan runs at a time, on its own thread. If
+ * the scan outlasts a call, that call fails with BUSY and a later one gets the result.
  */
 final class OutputSetMethod {
-    /** Less than the time after which a client hears that the node does not answer. */
+    /** Shorter than the server's response timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /** An answer that nobody came back for is out of date then. */
+    /** An uncollected result is stale this long after its scan began. */
     private static final Duration KEPT = Duration.ofMinutes(1);
 
     private final NodeQuery node;
@@ -77,7 +77,7 @@ final class OutputSetMethod {
                 ErrorCode.BUSY, "the outputs are being read, which takes a while: ask again");
     }
 
-    /** The original counts outputs as transactions too. */
+    /** The reference node also reports the output count as {@code transactions}. */
     private static JsonNode json(OutputSet set) {
         return Json.object()
                 .put("bestblock", set.block().toHex())

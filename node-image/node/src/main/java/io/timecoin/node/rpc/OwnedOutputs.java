@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The outputs of some addresses that no final transaction spends, in the order of their binary outpoints. A page can therefore
- * continue where the one before ended, whatever was spent in between.
+ * Lists the outputs of a set of addresses that no final transaction spends, ordered by binary outpoint. A page can
+ * therefore continue where the previous one ended, whatever was spent in between.
  */
 final class OwnedOutputs {
     private final LedgerIndex money;
@@ -36,11 +36,11 @@ final class OwnedOutputs {
     private final NavigableMap<Bytes, Found> unconfirmed = new TreeMap<>();
 
     /**
-     * One output.
+     * An output with its spendability.
      *
      * @param inBlock false if a final transaction in the mempool creates it
-     * @param masternode whose collateral it is
-     * @param spend the transaction, not final, that spends it or that this node has locked it for
+     * @param masternode the masternode whose collateral it is
+     * @param spend the non-final transaction that spends it, or that this node has locked it for
      */
     record Owned(
             Utxo utxo, boolean inBlock, Optional<Member> masternode, Optional<OutputLock> spend) {
@@ -81,7 +81,7 @@ final class OwnedOutputs {
         }
     }
 
-    /** @param start where an earlier page ended */
+    /** @param start the last output of the previous page */
     Stream<Owned> after(Optional<OutPoint> start) {
         List<SortedMerge.Source<Found>> sources = new ArrayList<>();
         for (String address : addresses) {
@@ -107,12 +107,12 @@ final class OwnedOutputs {
 
     private Owned owned(Found found) {
         OutPoint outpoint = found.utxo().outpoint();
-        // A registration that is in no block yet is not among the collateral, but is about to be.
+        // An unconfirmed registration is not in the collateral set yet, but is about to be.
         Optional<Member> masternode =
                 collateral.contains(outpoint) || !found.inBlock()
                         ? Ledger.registered(found.utxo().scriptPubkey(), network)
                         : Optional.empty();
-        // A lock outlasts its transaction's stay in the mempool, and keeps every other spend away.
+        // A lock outlives its transaction's mempool entry, and blocks any other spend.
         Optional<OutputLock> spend =
                 money.lock(outpoint).or(() -> Optional.ofNullable(spending.get(outpoint)));
         return new Owned(found.utxo(), found.inBlock(), masternode, spend);

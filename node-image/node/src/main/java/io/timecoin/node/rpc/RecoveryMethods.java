@@ -26,20 +26,20 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** The steps of a recovery from a lost quorum (disaster-recovery.md). Each may be repeated. */
+/** Implements the steps of a recovery from a lost quorum (disaster-recovery.md). Each may be repeated. */
 final class RecoveryMethods {
     /** A record is held as staged, as a copy, decoded at three times its size, and encoded again for its hash and the store. */
     private static final int HEAP_PER_RECORD_BYTE = 10;
 
-    /** The most masternodes that a chain can have. */
+    /** The maximum number of masternodes in a chain. */
     private static final int MAX_SURVIVORS = 1_000;
 
-    /** Bytes of a statement in one answer; a shorter part is the last. */
+    /** Bytes of a statement per response; a shorter part is the last. */
     private static final int PART_BYTES = 512 * 1_024;
 
     private final NodeQuery node;
 
-    /** A record that is too long for one request; guarded by {@code this}. */
+    /** Buffers a record that is too long for one request; guarded by {@code this}. */
     private ByteArrayOutputStream staged = new ByteArrayOutputStream();
 
     /** A statement whose later parts are still to be read; guarded by {@code this}. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The RPC port of a node: {@code /status}, {@code /health}, {@code /metrics} and JSON-RPC (api.md, Status). */
+/** Serves a node's RPC port: {@code /status}, {@code /health}, {@code /metrics} and JSON-RPC (api.md, Status). */
 public final class RpcServer implements AutoCloseable {
     private final HttpServer server;
 
@@ -26,10 +26,10 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /**
-     * Listens, and answers from now on.
+     * Starts the server.
      *
-     * @param feed what subscribers are told
-     * @throws IOException if the address cannot be had; the message says which one, why and what to do
+     * @param feed the source of notifications for subscribers
+     * @throws IOException if the address cannot be bound; the message names it, the cause and the fix
      */
     public static RpcServer start(
             RpcSettings settings, NodeQuery node, NoticeFeed feed, PrometheusMeterRegistry registry)
@@ -49,9 +49,9 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /**
-     * Listens for a node that cannot start yet, and tells why: so whoever looks after it lets it live.
+     * Starts a minimal server for a node that cannot start yet, so that it passes its liveness probe.
      *
-     * @param reason for people
+     * @param reason a human-readable explanation of the wait
      * @throws IOException as {@link #start}
      */
     public static RpcServer startWaiting(InetSocketAddress listen, String reason)
@@ -81,7 +81,7 @@ public final class RpcServer implements AutoCloseable {
         }
     }
 
-    /** Where the server listens; the port is the real one if any free one was asked for. */
+    /** Returns the bound address, with the actual port. */
     public InetSocketAddress address() {
         return server.address();
     }
@@ -91,7 +91,7 @@ public final class RpcServer implements AutoCloseable {
         server.drain(atLeast, atMost);
     }
 
-    /** Stops listening and closes all connections; requests in work are interrupted. */
+    /** Stops listening and closes all connections; requests in progress are interrupted. */
     @Override
     public void close() {
         server.close();

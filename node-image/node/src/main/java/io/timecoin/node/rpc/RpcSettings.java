@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Where the HTTP side listens and whom it serves.
+ * The address, access rules and limits of the RPC server.
  *
- * @param listen port 0 takes any free port
- * @param access what opens JSON-RPC, and which web pages may call
- * @param methods the methods of JSON-RPC that are served; all if it is empty
- * @param callsPerSecond of one client address; bursts of twice as many pass
+ * @param listen port 0 selects an ephemeral port
+ * @param access the accepted credentials and web origins
+ * @param methods the JSON-RPC methods to serve; empty for all
+ * @param callsPerSecond the rate limit per client address; bursts of twice as many are allowed
  * @param tls the certificate for a new connection, if TLS is served
  */
 public record RpcSettings(
@@ -25,14 +25,14 @@ public record RpcSettings(
         int callsPerSecond,
         HttpLimits limits,
         Supplier<Optional<ServerCertificate>> tls) {
-    /** Far above what a person or a dashboard asks; a load generator of one machine stays below it. */
+    /** Far above interactive or dashboard use; a single-machine load generator stays below it. */
     public static final int CALLS_PER_SECOND = 10_000;
 
     public RpcSettings {
         methods = Set.copyOf(methods);
     }
 
-    /** Settings that serve every method to this cookie's readers, with the usual limits. */
+    /** Returns settings that serve every method to holders of the cookie, with the default limits. */
     public static RpcSettings of(InetSocketAddress listen, Cookie cookie) {
         return new RpcSettings(
                 listen,

@@ -17,11 +17,11 @@ final class SortedMerge {
 
     /** A source that is read in pages. */
     interface Source<T> {
-        /** Up to {@code limit} elements after {@code last}, or from the start; fewer only at the end. */
+        /** Returns up to {@code limit} elements after {@code last}, or from the start; fewer only at the end. */
         List<T> page(Optional<T> last, int limit);
     }
 
-    /** Elements that compare as equal come once, from the first source that has them. */
+    /** Merges the sources. Equal elements are emitted once, from the first source that has them. */
     static <T> Stream<T> of(List<Source<T>> sources, Comparator<T> order) {
         PriorityQueue<Reader<T>> readers =
                 new PriorityQueue<>(
@@ -69,7 +69,7 @@ final class SortedMerge {
             return page.get(position);
         }
 
-        /** False at the end. */
+        /** Returns false at the end. */
         boolean advance() {
             position++;
             if (position == limit) {

@@ -12,7 +12,7 @@ import io.timecoin.node.store.TransactionPlace;
 import java.util.List;
 import java.util.Optional;
 
-/** Methods about single transactions, with the names and codes of api.md. */
+/** Implements {@code gettransaction} and {@code getrawtransaction} (api.md). */
 final class TransactionMethods {
     private final NodeQuery node;
 

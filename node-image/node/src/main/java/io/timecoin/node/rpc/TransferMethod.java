@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * {@code listtransfers}: the transactions in blocks that moved coins of some addresses, in pages. A cursor is a height and a
- * position in that block, so it means the same on every node.
+ * Implements {@code listtransfers}, which pages through the confirmed transactions of a set of addresses. A cursor is a
+ * height and a position in that block, so it is valid on every node.
  */
 final class TransferMethod {
     private static final int MAX_TRANSFERS = 1_000;
@@ -64,7 +64,7 @@ final class TransferMethod {
                         : Optional.empty();
         int limit = (int) parameters.optionalWhole("limit", MAX_TRANSFERS, 1, MAX_TRANSFERS);
         boolean newestFirst = parameters.optionalTruth("newest_first", false);
-        // Read before the index, so that the index holds everything up to here.
+        // Read before the index, so that the index covers everything up to this position.
         Optional<TransactionPlace> end = newestFirst ? Optional.empty() : endOfChain();
         List<TransactionPlace> entries =
                 node.money()
@@ -173,8 +173,7 @@ final class TransferMethod {
         List<String> senders =
                 Ledger.senders(transaction.inputs().stream(), node.genesis().type()).toList();
         boolean sends = senders.stream().anyMatch(addresses::contains);
-        // A node that began from a snapshot knows an input only once it has the block that created
-        // it.
+        // A node started from a snapshot knows an input only once it has the block that created it.
         boolean complete = inputs.size() == transaction.inputs().size();
         if (complete) {
             json.put("fee", Amounts.decimal(inputs.isEmpty() ? 0 : sum(inputs) - sum(outputs)));

@@ -1,4 +1,4 @@
-/** The HTTP side of a node: status, health, metrics and JSON-RPC on one port. */
+/** The node's RPC server: status, health, metrics and JSON-RPC on one port. */
 @NullMarked
 package io.timecoin.node.rpc;
 

@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Something that subscribers are told.
+ * A notification for subscribers.
  *
- * @param subjects whom it concerns, as subscribers name them: addresses, outpoints as {@code txid:vout}, transaction
- *     ids, node ids
- * @param event in the form of the API; nobody changes it any more
+ * @param subjects the values that subscriptions filter by: addresses, outpoints as {@code txid:vout}, and block,
+ *     transaction or node IDs
+ * @param event the JSON payload, which must not be modified
  */
 public record Notice(Topic topic, Set<String> subjects, ObjectNode event) {
     public Notice {

@@ -6,15 +6,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Brings notices to those who have subscribed. The node's owner thread publishes, so nothing here waits. */
+/** Delivers notifications to subscriptions. The event loop publishes them, so nothing here may block. */
 public final class NoticeFeed {
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
     /**
-     * Tells all who have subscribed to the topic.
+     * Notifies all subscribers of the topic.
      *
-     * @param notice asked for only if somebody has
-     * @param addresses whose coins the notice concerns; asked for only if somebody has subscribed by address
+     * @param notice evaluated only if the topic has a subscriber
+     * @param addresses the addresses involved; evaluated only if a subscription filters by address
      */
     public void publish(Topic topic, Supplier<Notice> notice, Supplier<Stream<String>> addresses) {
         List<Subscription> interested = new ArrayList<>();
@@ -32,7 +32,7 @@ public final class NoticeFeed {
         }
     }
 
-    /** Whether anybody has subscribed to the topic. */
+    /** Returns whether the topic has a subscriber. */
     public boolean isWanted(Topic topic) {
         for (Subscription subscription : subscriptions) {
             if (subscription.topic() == topic) {

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The kinds of text by which a subscription selects notices. */
+/** The kinds of value by which a subscription filters notifications. */
 enum Subject {
     ADDRESS("addresses"),
-    /** Of a block, a transaction or a node. */
+    /** A block hash, transaction ID or node ID. */
     ID("ids of 64 lower-case hex digits"),
     OUTPOINT("outpoints (txid:vout)");
 
@@ -25,7 +25,7 @@ enum Subject {
         return description;
     }
 
-    /** Empty for a text that no notice can ever have. */
+    /** Classifies a filter value; empty if it cannot match any notification. */
     static Optional<Subject> of(String text) {
         Matcher hex = HEX.matcher(text);
         if (hex.matches()) {

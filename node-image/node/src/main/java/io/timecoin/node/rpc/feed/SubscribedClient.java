@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The subscriptions of one client, and the methods by which it makes and ends them. Safe for use by several threads. */
+/** Holds one client's subscriptions, and implements {@code subscribe} and {@code unsubscribe}. Thread-safe. */
 public final class SubscribedClient {
-    /** Subscriptions of one client: each topic a few times over. */
+    /** Maximum subscriptions per client: several for each topic. */
     private static final int MAX_SUBSCRIPTIONS = 32;
 
-    /** Subjects of one subscription: the addresses of a large wallet. */
+    /** Maximum subjects per subscription: enough for the addresses of a large wallet. */
     private static final int MAX_SUBJECTS = 1_000;
 
-    /** Heap of one subject: an outpoint as text, in a set. */
+    /** Heap used by one subject: an outpoint string in a set. */
     private static final int SUBJECT_BYTES = 128;
 
     private final NoticeFeed feed;
@@ -34,21 +34,21 @@ public final class SubscribedClient {
     private long made;
     private boolean closed;
 
-    /** @param wake called when there is something to tell */
+    /** @param wake called when a notification may be ready */
     public SubscribedClient(NoticeFeed feed, MemoryBudget budget, Runnable wake) {
         this.budget = budget;
         this.feed = feed;
         this.wake = wake;
     }
 
-    /** {@code subscribe} and {@code unsubscribe}, for this client. */
+    /** Returns the {@code subscribe} and {@code unsubscribe} methods bound to this client. */
     public List<Method> methods() {
         return List.of(
                 new Method("subscribe", List.of("topic", "subjects"), this::subscribe),
                 new Method("unsubscribe", List.of("subscription"), this::unsubscribe));
     }
 
-    /** The same methods where nobody can be told anything, e.g. over a plain request. */
+    /** Returns failing stubs of the same methods, for plain HTTP, which cannot push notifications. */
     public static List<Method> unavailable() {
         return List.of(
                 new Method("subscribe", List.of("topic", "subjects"), SubscribedClient::refuse),
@@ -109,7 +109,7 @@ public final class SubscribedClient {
         return BooleanNode.valueOf(ended != null);
     }
 
-    /** The next notification, or nothing when none waits. */
+    /** Returns the next queued notification, if any. */
     public synchronized Optional<String> next() {
         return subscriptions.values().stream()
                 .map(Subscription::next)
@@ -117,7 +117,7 @@ public final class SubscribedClient {
                 .findFirst();
     }
 
-    /** Ends all subscriptions; there will be no new ones. */
+    /** Ends all subscriptions and rejects new ones. */
     public synchronized void close() {
         closed = true;
         subscriptions.values().forEach(this::end);

@@ -10,15 +10,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What one client wants to be told of one topic. Up to {@value #MAX_WAITING} notices wait for a client that reads slowly;
- * those that come while so many wait, or while the memory budget is used up, are dropped,
- * and the next one that is delivered says how many.
+ * One client's subscription to one topic. Up to {@value #MAX_WAITING} notifications are queued for a slow client.
+ * Further ones are dropped, as are those that exceed the memory budget, and the next delivered notification reports how
+ * many were missed.
  */
 final class Subscription {
-    /** Two seconds of notices at the highest rate that the network sustains would not fit; a burst of a block does. */
+    /** Holds the burst from one block, but not two seconds of notifications at the network's peak rate. */
     static final int MAX_WAITING = 1_024;
 
-    /** Heap of one waiting event: an id and a few short fields, as a JSON tree. */
+    /** Heap used by one queued event: an ID and a few short fields, as a JSON tree. */
     private static final int EVENT_BYTES = 512;
 
     private final String id;
@@ -28,12 +28,12 @@ final class Subscription {
     private final Runnable wake;
     private final MemoryBudget.Lease memory;
 
-    /** Events without their subjects, of which one block may have tens of thousands. */
+    /** Holds events without their subjects, of which one block may have tens of thousands. */
     private final LinkedBlockingQueue<ObjectNode> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
 
     private final AtomicLong missed = new AtomicLong();
 
-    /** @param subjects only notices that concern one of them; all notices if there are none */
+    /** @param subjects selects the notifications that match any of them; empty for all */
     Subscription(
             String id,
             Topic topic,
@@ -59,7 +59,7 @@ final class Subscription {
         return topic;
     }
 
-    /** Any thread. */
+    /** Queues a matching notification, or counts it as missed. Thread-safe. */
     void offer(Notice notice) {
         if (!subjects.isEmpty() && Collections.disjoint(subjects, notice.subjects())) {
             return;
@@ -73,14 +73,14 @@ final class Subscription {
         wake.run();
     }
 
-    /** The next notification, as JSON-RPC has it: a request without an id. */
+    /** Returns the next event as a JSON-RPC notification, which is a request without an ID. */
     Optional<String> next() {
         Optional<ObjectNode> event = Optional.ofNullable(waiting.poll());
         event.ifPresent(_ -> memory.shrink(EVENT_BYTES));
         return event.map(this::notification);
     }
 
-    /** Gives its memory back; it takes no more notices. */
+    /** Releases the subscription's memory, after which it accepts no more notifications. */
     void release() {
         memory.close();
     }

@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a client can subscribe to. */
+/** The topics that a client can subscribe to. */
 public enum Topic {
     /** Each block as it becomes the head. */
     BLOCKS,
-    /** Each transaction as this node takes it into its mempool, refuses it late, or sees it in a block. */
+    /** Each transaction as it enters this node's mempool, is dropped from it, or is confirmed in a block. */
     TRANSACTIONS,
     /** Each transaction as it becomes final. */
     FINALITY,
@@ -19,12 +19,12 @@ public enum Topic {
     /** Masternodes that double-sign. */
     MASTERNODES;
 
-    /** The name in calls. */
+    /** Returns the name used in calls. */
     public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What its notices can be selected by. */
+    /** Returns the kinds of subject that its notifications can be filtered by. */
     List<Subject> subjects() {
         return switch (this) {
             case BLOCKS, TRANSACTIONS, FINALITY -> List.of(Subject.ADDRESS, Subject.ID);
@@ -37,7 +37,7 @@ public enum Topic {
         return Arrays.stream(values()).filter(topic -> topic.wireName().equals(name)).findFirst();
     }
 
-    /** All names, for messages. */
+    /** Returns all topic names, for error messages. */
     static String names() {
         return Arrays.stream(values()).map(Topic::wireName).collect(Collectors.joining(", "));
     }

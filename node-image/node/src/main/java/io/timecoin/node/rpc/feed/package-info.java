@@ -1,4 +1,4 @@
-/** What clients are told without asking: topics, notices, and who has subscribed to which. */
+/** Pushes notifications to WebSocket clients: topics, subscriptions and delivery. */
 @NullMarked
 package io.timecoin.node.rpc.feed;
 

@@ -8,24 +8,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides who may use a route (api.md, Status).
+ * Authorizes requests to routes (api.md, Status).
  *
- * <p>Any web page can make a browser send requests to this port, loopback included, and those that look like a form go
- * out without a preflight. They do no harm here, whatever type of content they claim:
+ * <p>Any web page can make a browser send requests to this port, even on loopback, and form-like requests skip the CORS
+ * preflight. Two checks prevent cross-site request forgery, whatever the content type:
  *
  * <ul>
- *   <li>A browser says of each POST and WebSocket from which page it comes ({@code Origin}, {@code Sec-Fetch-Site}), which
- *       the page cannot change. Only this server's own page and those that the operator names pass.
- *   <li>Calls need a secret that the page does not know. A browser adds one by itself only after it has asked its user for
- *       a password, and it is never told to ask: no page gets the challenge of Basic authentication.
+ *   <li>Browsers label each POST and WebSocket with its source ({@code Origin}, {@code Sec-Fetch-Site}), which a page
+ *       cannot forge. Only this server's own origin and the configured ones are allowed.
+ *   <li>Calls need a secret that the page does not know. A browser adds one automatically only after prompting for a
+ *       password, and pages never get the Basic authentication challenge.
  * </ul>
  *
- * @param credentials of the node's administrators: any one of them opens everything
- * @param clients whose tokens open less
- * @param origins the web pages that may call beside the server's own, e.g. {@code https://wallet.example}; without a
- *     scheme
- *     those of every scheme
- * @param trustsLoopback whether programs on this machine may use trusted routes without a credential
+ * @param credentials the administrator credentials, each of which grants full access
+ * @param clients the client tokens, which have fewer permissions
+ * @param origins the web origins allowed besides the server's own, such as {@code https://wallet.example}; one without
+ *     a scheme matches every scheme
+ * @param trustsLoopback whether loopback clients may use trusted routes without a credential
  */
 public record Access(
         List<BearerToken> credentials,
@@ -36,7 +35,7 @@ public record Access(
 
     private static final String OFFERED_SECRET = "bearer.";
 
-    /** What a browser says of requests that no other site has caused. */
+    /** The {@code Sec-Fetch-Site} values of requests that no other site initiated. */
     private static final Set<String> NO_OTHER_SITE = Set.of("same-origin", "none");
 
     public Access {
@@ -44,12 +43,12 @@ public record Access(
         origins = Set.copyOf(origins);
     }
 
-    /** For administrators only. */
+    /** Creates rules without client tokens, trusting loopback. */
     public Access(List<BearerToken> credentials, Set<String> origins) {
         this(credentials, ClientAccess.NONE, origins, true);
     }
 
-    /** Why a request to a route for this audience is refused, or nothing if it is welcome. */
+    /** Returns the error response for a request that may not use a route of this audience; empty if allowed. */
     Optional<Response> refusal(Request request, Audience audience) {
         if (audience == Audience.PROBES || audience == Audience.ANYONE) {
             return Optional.empty();
@@ -77,12 +76,12 @@ public record Access(
         return trusted ? Optional.empty() : Optional.of(unauthorized(fromPage));
     }
 
-    /** Whether the request carries the node's cookie or its own token. */
+    /** Returns whether the request carries the node's cookie or administrator token. */
     public boolean isAdministrator(Request request) {
         return presentsOneOf(credentials, request);
     }
 
-    /** Also on loopback, where a proxy or a forwarded port delivers clients from elsewhere. */
+    /** Applies on loopback too, where a proxy or a forwarded port may deliver remote clients. */
     private Optional<Response> refusalOfClient(Request request, Audience audience) {
         if (audience == Audience.TRUSTED) {
             return Optional.of(
@@ -107,7 +106,7 @@ public record Access(
                         .isPresent();
     }
 
-    /** The page that sent the request, as the browser names it, if it may read the answer. */
+    /** Returns the request's {@code Origin} header if that origin may read the response. */
     Optional<String> allowedOrigin(Request request) {
         return request.header(HttpHeaderNames.ORIGIN)
                 .filter(origin -> origins.contains(origin) || isKnown(origin, request));
@@ -123,7 +122,7 @@ public record Access(
                 .isPresent();
     }
 
-    /** People leave the scheme out, e.g. of {@code localhost:3000}; then any is meant. */
+    /** A configured origin without a scheme, such as {@code localhost:3000}, matches any scheme. */
     private static Optional<Origin> named(String text, Origin page) {
         return Origin.parse(text).or(() -> Origin.parse(page.scheme() + "://" + text));
     }
@@ -136,8 +135,8 @@ public record Access(
     }
 
     /**
-     * A page can set no header of a WebSocket's handshake but the protocols that it offers, so one of them is its
-     * secret: {@code new WebSocket(url, ["jsonrpc", "bearer." + secret])}.
+     * A page cannot set WebSocket handshake headers other than the subprotocols, so it passes its secret as one: {@code
+     * new WebSocket(url, ["jsonrpc", "bearer." + secret])}.
      */
     private static Optional<String> offeredSecret(Request request) {
         return request.header(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).stream()

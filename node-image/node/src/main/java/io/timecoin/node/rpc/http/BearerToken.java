@@ -15,20 +15,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A secret that clients present as {@code Authorization: Bearer …}, or as the password of Basic authentication, for clients
- * that know no other; the name of the user does not matter.
+ * A secret that clients present as {@code Authorization: Bearer …}, or as the Basic authentication password with any
+ * user name, for clients that support nothing else.
  */
 public final class BearerToken {
-    /** Shortest secret in characters: 16 random bytes in hex have 32, half of that is still out of reach. */
+    /** Minimum length in characters. Even 16 hex digits, half of a 16-byte secret, are impractical to guess. */
     private static final int MIN_LENGTH = 16;
 
     private static final Pattern AUTHORIZATION = Pattern.compile("(\\w+) +(.*)");
 
     private final byte[] secret;
 
-    /**
-     * @throws IllegalArgumentException if the secret is too short or no text to keep anyone out
-     */
+    /** @throws IllegalArgumentException if the secret is too short */
     public BearerToken(String secret) {
         if (secret.length() < MIN_LENGTH) {
             throw new IllegalArgumentException(
@@ -38,16 +36,16 @@ public final class BearerToken {
     }
 
     /**
-     * Reads a token from a file; white space around it is not part of it.
+     * Reads a token from a file, ignoring surrounding white space.
      *
      * @throws IOException if the file cannot be read
-     * @throws IllegalArgumentException if the secret is too short or no text
+     * @throws IllegalArgumentException if the secret is too short or the file is not text
      */
     public static BearerToken read(Path file) throws IOException {
         return new BearerToken(TextDecoder.decode(Files.readAllBytes(file)).strip());
     }
 
-    /** Whether an Authorization header carries this token; takes the same time for every wrong one. */
+    /** Returns whether an Authorization header carries this token, using a constant-time comparison. */
     boolean matches(String authorization) {
         Matcher given = AUTHORIZATION.matcher(authorization.strip());
         return given.matches()
@@ -62,7 +60,7 @@ public final class BearerToken {
         return MessageDigest.isEqual(secret, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What follows the first colon (RFC 7617 §2). */
+    /** Decodes Basic credentials and returns the part after the first colon (RFC 7617 §2). */
     private static Optional<String> password(String userAndPassword) {
         try {
             String text =
@@ -84,7 +82,7 @@ public final class BearerToken {
         return Arrays.hashCode(secret);
     }
 
-    /** Says nothing about the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "BearerToken";

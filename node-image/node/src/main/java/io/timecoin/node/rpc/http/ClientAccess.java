@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * How applications get in. Their tokens open JSON-RPC, but cannot stop the node or finalize a rollout.
+ * The access rules for applications. Their tokens allow JSON-RPC calls, but cannot stop the node or finalize a rollout.
  *
- * @param tokens those that are valid now; asked for every request, and must not block
- * @param needsTls whether they are refused on a connection without TLS
+ * @param tokens supplies the currently valid tokens; called for every request, and must not block
+ * @param needsTls whether the tokens are rejected on a connection without TLS
  */
 public record ClientAccess(Supplier<List<BearerToken>> tokens, boolean needsTls) {
     /** No client tokens. */

@@ -16,20 +16,19 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The open connections, owned by the event loop. Whatever clients do, probes find room: other requests in work take
- * only a part of the places, WebSockets have places of their own, and a new connection takes the place of one that
- * waits.
+ * Tracks HTTP connections on the I/O thread, and guarantees capacity for health probes: other requests may use only
+ * some of the slots, WebSockets have their own limit, and a new connection evicts an idle one.
  */
 final class HttpConnections {
     private final HttpLimits limits;
 
-    /** Connections of plain requests, and who opened them. */
+    /** Plain HTTP connections with their client addresses. */
     private final Map<Channel, InetAddress> open = new HashMap<>();
 
-    /** Those without a request in work, the one that waits longest first. */
+    /** Connections without a request in progress, the longest idle first. */
     private final LinkedHashSet<Channel> waiting = new LinkedHashSet<>();
 
-    /** Those with a request in work, by who may send it. Other threads read it. */
+    /** Connections with a request in progress, with the audience of its route. Other threads read it. */
     private final Map<Channel, Audience> working = new ConcurrentHashMap<>();
 
     private final Set<Channel> sockets = new HashSet<>();
@@ -40,22 +39,22 @@ final class HttpConnections {
         this.limits = limits;
     }
 
-    /** Any thread may call it. */
+    /** Thread-safe. */
     void drain() {
         draining = true;
     }
 
-    /** Whether a connection is closed after its next answer. */
+    /** Returns whether connections are closed after their next response. */
     boolean isDraining() {
         return draining;
     }
 
-    /** Any thread may call it. */
+    /** Thread-safe. */
     boolean hasCallsInProgress() {
         return inWork(EnumSet.of(Audience.TRUSTED, Audience.AUTHENTICATED)) > 0;
     }
 
-    /** Takes in a new connection, which waits for its first request; false if every place is busy. */
+    /** Adds a new connection as idle, evicting one if necessary; returns false if all slots are busy. */
     boolean admit(Channel channel, InetAddress client) {
         if (open.size() >= limits.connections()) {
             Optional<Channel> silent = longestSilent();
@@ -70,7 +69,7 @@ final class HttpConnections {
         return true;
     }
 
-    /** Of the client that has most connections. */
+    /** Returns the longest idle connection of the client that has the most connections. */
     private Optional<Channel> longestSilent() {
         Map<InetAddress, Long> held =
                 open.values().stream()
@@ -81,7 +80,7 @@ final class HttpConnections {
                                 Comparator.comparing(channel -> held.get(open.get(channel)))));
     }
 
-    /** The connection has delivered a request; false if too many of the kind are in work. */
+    /** Marks a request as in progress; returns false if its audience is at the concurrency limit. */
     boolean begins(Channel channel, Audience audience) {
         boolean room =
                 switch (audience) {
@@ -102,7 +101,7 @@ final class HttpConnections {
         return working.values().stream().filter(audiences::contains).count();
     }
 
-    /** The connection has its answer and may send another request. */
+    /** Marks a connection as idle once its response is ready. */
     void waits(Channel channel) {
         if (open.containsKey(channel)) {
             working.remove(channel);
@@ -110,7 +109,7 @@ final class HttpConnections {
         }
     }
 
-    /** The connection becomes a WebSocket; false if there are too many. */
+    /** Moves a connection to the WebSockets; returns false if their limit is reached. */
     boolean upgrades(Channel channel) {
         if (sockets.size() >= limits.webSockets()) {
             return false;

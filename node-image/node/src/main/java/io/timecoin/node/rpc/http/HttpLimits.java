@@ -3,18 +3,18 @@ package io.timecoin.node.rpc.http;
 import java.time.Duration;
 
 /**
- * What clients can cost.
+ * The resource limits of the HTTP server.
  *
- * @param calls requests with a credential in work at once; one more is answered with 503
- * @param reads requests in work at once that anyone may send, apart from probes; one more is answered with 503
- * @param spare connections beside as many as there are calls and reads: so probes always find room, and a new connection
- *     takes the place of one that has been silent for long
- * @param webSockets open at once; one more is answered with 503
- * @param bodyBytes longest body of a request or WebSocket message; the answer to a longer request is 413
- * @param memoryBytes buffered for all clients together, in both directions; what does not fit is refused as busy
- * @param requestTimeout from the opening of a connection, or the last answer on it, to the end of the next request; a client
- *     has as long to read an answer
- * @param answerTimeout how long the node may take to answer before the client gets 503
+ * @param calls concurrent requests to protected routes; further ones get 503
+ * @param reads concurrent requests to public routes, excluding probes; further ones get 503
+ * @param spare connections allowed in addition to calls and reads, so that probes always get a slot and a new
+ *     connection can evict a long-idle one
+ * @param webSockets open WebSockets; further ones get 503
+ * @param bodyBytes maximum size of a request body or WebSocket message; a larger request gets 413
+ * @param memoryBytes buffer memory shared by all clients, in both directions; what does not fit is rejected as busy
+ * @param requestTimeout time from the opening of a connection, or its last response, to the end of the next request;
+ *     also the time allowed for reading a response
+ * @param answerTimeout how long the node may take to respond before the client gets 503
  */
 public record HttpLimits(
         int calls,
@@ -25,15 +25,15 @@ public record HttpLimits(
         long memoryBytes,
         Duration requestTimeout,
         Duration answerTimeout) {
-    /** For the rest of a call's work, after its wait for the node. */
+    /** Time for the rest of a call's work, after its wait for the node. */
     private static final Duration ANSWER_MARGIN = Duration.ofSeconds(2);
 
     /**
-     * Calls and WebSockets: a load generator, an explorer and a few wallets together. Reads: an operator, scrapers and a few
-     * people need a dozen. Spare: probes need two. Body: the largest transaction in hex, and 97 kB for the rest of the call.
-     * Memory: a fifth of the default heap; the largest answer, a full block with its transactions, takes 17 MB.
-     * Request timeout: above the 30 s for which common clients keep an idle connection. Answer timeout: a healthy owner
-     * thread answers within milliseconds, and operators sample every 2 s.
+     * The production limits. Calls and WebSockets: a load generator, an explorer and a few wallets together. Reads: an
+     * operator, scrapers and a few users need a dozen. Spare: probes need two. Body: the largest transaction in hex,
+     * plus 97 kB. Memory: a fifth of the default heap; the largest response, a full verbose block, takes 17 MB. Request
+     * timeout: above the 30 s for which common clients keep an idle connection. Response timeout: a healthy event loop
+     * responds within milliseconds, and operators poll every 2 s.
      */
     public static final HttpLimits DEFAULT =
             new HttpLimits(
@@ -46,7 +46,7 @@ public record HttpLimits(
                     Duration.ofSeconds(40),
                     Duration.ofSeconds(5));
 
-    /** These limits with an answer timeout that outlasts a call which waits so long for the node. */
+    /** Returns these limits with a response timeout long enough for the given call timeout. */
     public HttpLimits allowingCallsOf(Duration callTimeout) {
         Duration needed = callTimeout.plus(ANSWER_MARGIN);
         return needed.compareTo(answerTimeout) <= 0
@@ -62,7 +62,7 @@ public record HttpLimits(
                         needed);
     }
 
-    /** Of plain requests, open at once. */
+    /** Returns the maximum number of plain HTTP connections. */
     int connections() {
         return calls + reads + spare;
     }

@@ -24,23 +24,23 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** One thread serves the sockets; a virtual thread answers each request. */
+/** An HTTP/1.1 and WebSocket server with one I/O thread, which handles each request on a virtual thread. */
 public final class HttpServer implements AutoCloseable {
     /** Connections that the kernel holds until they are accepted; the loop accepts within microseconds. */
     private static final int BACKLOG = 128;
 
-    /** Longest wait for answers under way when the server closes, in milliseconds. */
+    /** Longest wait for responses in progress when the server closes, in milliseconds. */
     private static final long SHUTDOWN_MILLIS = 2_000;
 
     private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(20);
 
-    /** One read, in bytes. Pipelined requests are decoded ahead of their turn, so this bounds them. */
+    /** Bytes per read. This bounds pipelined requests, which are decoded ahead of their turn. */
     private static final int READ_BYTES = 4_096;
 
-    /** Reads of one connection before the others get their turn. */
+    /** Consecutive reads of one connection before the others get their turn. */
     private static final int READS_IN_A_ROW = 16;
 
-    /** The kernel's buffer, in bytes: all of it is decoded at once when a client closes its connection. */
+    /** Kept small, because the whole kernel buffer is decoded at once when a client closes its connection. */
     private static final int RECEIVE_BUFFER_BYTES = 256 * 1_024;
 
     private final EventLoopGroup loop;
@@ -58,11 +58,11 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Listens, and answers from now on.
+     * Starts the server.
      *
-     * @param listen port 0 takes any free port
-     * @param tls the certificate for a new connection, if TLS is served beside plain HTTP; must not block
-     * @throws IOException if the address cannot be had; the message says which one and why
+     * @param listen port 0 selects an ephemeral port
+     * @param tls the certificate for a new connection, if TLS is served alongside plain HTTP; must not block
+     * @throws IOException if the address cannot be bound; the message names it and the cause
      */
     public static HttpServer start(
             InetSocketAddress listen,
@@ -80,7 +80,7 @@ public final class HttpServer implements AutoCloseable {
                         .channel(transport.serverChannel())
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                        // Pools would only keep memory, and direct memory is for peers.
+                        // A pool would only retain memory, and direct memory is reserved for peers.
                         .childOption(ChannelOption.ALLOCATOR, new UnpooledByteBufAllocator(false))
                         .childOption(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
                         .childOption(
@@ -108,21 +108,21 @@ public final class HttpServer implements AutoCloseable {
         return new HttpServer(loop, context, bound.channel());
     }
 
-    /** Where the server listens, with the real port. */
+    /** Returns the bound address, with the actual port. */
     public InetSocketAddress address() {
         return (InetSocketAddress) channel.localAddress();
     }
 
-    /** Bytes of requests and answers that are buffered for clients now. */
+    /** Returns the bytes of requests and responses currently buffered for clients. */
     public long bufferedBytes() {
         return memory.used();
     }
 
     /**
-     * From now on every answer closes its connection, so that clients reconnect to another node. The server keeps serving.
+     * Closes each connection after its next response, so that clients reconnect elsewhere. The server keeps serving.
      *
      * @param atLeast how long to wait for a load balancer to stop sending requests
-     * @param atMost how long to wait in all, while requests are in progress
+     * @param atMost how long to wait in total while calls are in progress
      */
     public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();
@@ -133,7 +133,7 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** Stops listening, interrupts the requests in work and closes all connections. */
+    /** Stops listening, interrupts the requests in progress and closes all connections. */
     @Override
     public void close() {
         channel.close().awaitUninterruptibly();
@@ -145,7 +145,7 @@ public final class HttpServer implements AutoCloseable {
         loop.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 
-    /** What each connection goes through: HTTP/1.1, keep-alive, one request at a time. */
+    /** Builds each connection's pipeline: optional TLS, HTTP/1.1, keep-alive, one request at a time. */
     private static final class Pipeline extends ChannelInitializer<SocketChannel> {
         /** Longest request line, in bytes: the longest path here has 15. */
         private static final int MAX_REQUEST_LINE = 4_096;

@@ -13,12 +13,12 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Charges the bytes of a WebSocket to the memory budget before the decoder, which keeps them until their message is
- * complete. While the budget is full the socket is not read, so a burst is slowed down. Only if no room comes in time is it
- * closed, with status 1013, "try again later": sockets with half a message each would wait for each other.
+ * Charges a WebSocket's bytes to the memory budget before the decoder buffers them. While the budget is full, reads
+ * pause, which throttles a burst. After a timeout the socket is closed with status 1013 (try again later), because
+ * sockets that each hold a partial message could otherwise deadlock.
  */
 final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
-    /** Of a control frame from a client: opcode, length and mask (RFC 6455 §5.2). */
+    /** Header size of a client's control frame: opcode, length and mask (RFC 6455 §5.2). */
     private static final int CONTROL_HEADER_BYTES = 6;
 
     private static final Duration RETRY_EVERY = Duration.ofMillis(20);
@@ -26,16 +26,16 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
     private final MemoryBudget budget;
     private final Duration timeout;
 
-    /** Read before reading paused, and not charged yet: one read of the socket at most. */
+    /** Buffers received before reads paused and not charged yet: at most one socket read. */
     private final Deque<ByteBuf> waiting = new ArrayDeque<>();
 
     private MemoryBudget.Lease unfinished;
     private Duration waited = Duration.ZERO;
 
-    /** Tells the handlers behind that {@link #isWaiting} has changed. */
+    /** Notifies later handlers that {@link #isWaiting} has changed. */
     record WaitChanged() {}
 
-    /** @param timeout how long a socket waits for room */
+    /** @param timeout how long a socket may wait for memory */
     IncomingMessages(MemoryBudget budget, Duration timeout) {
         this.budget = budget;
         this.timeout = timeout;
@@ -49,7 +49,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
         boolean wasWaiting = isWaiting();
-        // On the heap: the decoder appends to the first buffer that it gets.
+        // Copied to the heap, because the decoder appends to the first buffer that it gets.
         waiting.add(Unpooled.copiedBuffer(bytes));
         if (!wasWaiting && !passOn(context)) {
             context.fireUserEventTriggered(new WaitChanged());
@@ -57,7 +57,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** Passes on what fits the budget, and returns whether that was all. */
+    /** Forwards the buffers that fit the budget, and returns whether all did. */
     private boolean passOn(ChannelHandlerContext context) {
         while (isWaiting()
                 && unfinished.tryGrow(
@@ -103,7 +103,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
         return lease;
     }
 
-    /** A ping or pong is not kept, and may arrive between the fragments of a message. */
+    /** Refunds a ping or pong, which is not buffered and may arrive between the fragments of a message. */
     void dropped(WebSocketFrame control) {
         long bytes = (long) control.content().readableBytes() + CONTROL_HEADER_BYTES;
         unfinished.shrink(MemoryBudget.REQUEST_COPIES * bytes);

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** A request whose head has arrived. Its body is dropped as it comes in, unless {@link #keepBody} was called. */
+/** Accumulates a request whose headers have arrived. The body is discarded unless {@link #keepBody} was called. */
 final class IncomingRequest {
     private final HttpRequest head;
     private final Request withoutBody;
@@ -25,7 +25,7 @@ final class IncomingRequest {
     private long received;
     private long reserved;
 
-    /** @param head without a {@link #fault} */
+    /** @param head must have passed {@link #fault} */
     IncomingRequest(
             HttpRequest head,
             InetAddress client,
@@ -54,13 +54,13 @@ final class IncomingRequest {
         return withoutBody;
     }
 
-    /** Reserves memory for all of the announced body, so that it is refused now or not at all. */
+    /** Reserves memory for the whole Content-Length, so that such a body is rejected now or not at all. */
     Optional<Response> keepBody() {
         kept = true;
         return reserve(HttpUtil.getContentLength(head, 0L));
     }
 
-    /** Takes the next part of the body; the refusal if there is no room for it. */
+    /** Appends a part of the body; returns an error response if it does not fit. */
     Optional<Response> append(ByteBuf part) {
         if (!kept) {
             return Optional.empty();
@@ -87,12 +87,12 @@ final class IncomingRequest {
         return Optional.empty();
     }
 
-    /** The whole request. */
+    /** Returns the request with its body. */
     Request complete() {
         return withoutBody.withBody(Bytes.of(body.toByteArray()));
     }
 
-    /** Why nothing can be done with the request, whatever its body. */
+    /** Validates the request line and the headers; returns an error response if they are invalid. */
     static Optional<Response> fault(HttpRequest head) {
         if (head.protocolVersion().majorVersion() != 1) {
             return fault(505, "speak HTTP/1.1, not " + head.protocolVersion());

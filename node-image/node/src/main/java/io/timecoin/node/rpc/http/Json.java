@@ -18,15 +18,15 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Reads and writes JSON as trees: what a client sent is echoed digit for digit, and nothing is bound by reflection. */
+/** Reads and writes JSON as trees. Numbers keep their exact digits, and nothing is bound by reflection. */
 public final class Json {
-    /** Nesting of a request; the deepest one, a batch of calls with objects inside, needs five levels. */
+    /** Maximum nesting of a request; the deepest valid one, a batch with object parameters, has five levels. */
     private static final int MAX_DEPTH = 32;
 
-    /** Tokens of a request, each of which becomes an object: far above a batch of calls with long lists. */
+    /** Maximum tokens per request, since each becomes an object; far above a batch of calls with long lists. */
     private static final int MAX_TOKENS = 100_000;
 
-    /** Sets of buffers, some 30 kB each: more than threads read or write at one moment. */
+    /** Pooled buffer sets of about 30 kB each: more than the threads that read or write at once. */
     private static final int KEPT_BUFFERS = 8;
 
     private static final JsonMapper MAPPER =
@@ -38,7 +38,8 @@ public final class Json {
                                                     .maxTokenCount(MAX_TOKENS)
                                                     .build())
                                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                                    // Each call has a new thread, and would have new buffers.
+                                    // Each call runs on a new thread, so thread-local buffers would
+                                    // never be reused.
                                     .recyclerPool(JsonRecyclerPools.newBoundedPool(KEPT_BUFFERS))
                                     .build())
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -57,7 +58,7 @@ public final class Json {
         return MAPPER.readTree(text);
     }
 
-    /** The value on one line. */
+    /** Serializes a value on one line. */
     public static String print(JsonNode value) {
         try {
             return MAPPER.writeValueAsString(value);
@@ -70,7 +71,7 @@ public final class Json {
         MAPPER.writeValue(out, value);
     }
 
-    /** An array whose elements are built one at a time while it is written. Code that reads the tree cannot see them. */
+    /** Returns an array whose elements are built one at a time during serialization. Tree readers cannot see them. */
     public static <T> JsonNode lazyArray(List<T> items, Function<T, JsonNode> element) {
         return new POJONode(
                 new AbstractList<JsonNode>() {

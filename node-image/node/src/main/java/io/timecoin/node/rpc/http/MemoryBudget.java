@@ -1,17 +1,17 @@
 package io.timecoin.node.rpc.http;
 
 /**
- * The memory that all clients share: request bodies and WebSocket messages from their first byte, subscriptions, and
- * answers and notices until the client has read them. Safe for use by several threads.
+ * Limits the memory that all clients share: request bodies and WebSocket messages from their first byte, subscriptions,
+ * and responses and notifications until the client has read them. Thread-safe.
  */
 public final class MemoryBudget {
-    /** A request is in memory three times while it is answered: as bytes, as text and as a JSON tree. */
+    /** A request is in memory three times while it is handled: as bytes, as text and as a JSON tree. */
     static final int REQUEST_COPIES = 3;
 
-    /** One part in so many is reserved for small leases, so that large transfers cannot starve ordinary calls. */
+    /** An eighth is reserved for small leases, so that large transfers cannot starve ordinary calls. */
     private static final int RESERVED_PART = 8;
 
-    /** A lease is small up to one part in so many: 256 KiB by default. */
+    /** A lease is small up to the capacity divided by this: 256 KiB by default. */
     private static final int SMALL_PART = 128;
 
     private final long capacity;
@@ -22,12 +22,12 @@ public final class MemoryBudget {
         this.capacity = capacity;
     }
 
-    /** An empty lease, for one request, message or subscription. */
+    /** Returns an empty lease for one request, message or subscription. */
     public Lease lease() {
         return new Lease();
     }
 
-    /** Bytes in all open leases. */
+    /** Returns the bytes held by all open leases. */
     synchronized long used() {
         return used;
     }
@@ -39,7 +39,7 @@ public final class MemoryBudget {
 
         private Lease() {}
 
-        /** Takes more bytes; false, with nothing taken, if they do not fit. */
+        /** Reserves more bytes; returns false, reserving nothing, if they do not fit. */
         public boolean tryGrow(long bytes) {
             synchronized (MemoryBudget.this) {
                 boolean small = held + bytes <= capacity / SMALL_PART;
@@ -52,14 +52,14 @@ public final class MemoryBudget {
             }
         }
 
-        /** Gives bytes back, at most those that it holds. */
+        /** Releases bytes, at most those that the lease holds. */
         public void shrink(long bytes) {
             synchronized (MemoryBudget.this) {
                 resize(Math.max(0, held - bytes));
             }
         }
 
-        /** Holds exactly so many bytes, even beyond the capacity: for an answer that exists already. */
+        /** Sets the size, even beyond the capacity, to account for a response that is already built. */
         void resize(long bytes) {
             synchronized (MemoryBudget.this) {
                 if (!closed) {

@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Where a web page comes from (RFC 6454), in one spelling: letters in lower case, the port always given.
+ * A web origin (RFC 6454), normalized to lower case with an explicit port.
  *
- * @param host an address in brackets if it is one of IPv6
+ * @param host in brackets if it is an IPv6 address
  */
 record Origin(String scheme, String host, int port) {
     private static final String LOCALHOST = "localhost";
 
-    /** Nothing for a page that has none, e.g. a file, and for what is no origin. */
+    /** Returns empty for invalid text and for a page without an origin, such as a local file. */
     static Optional<Origin> parse(String text) {
         try {
             URI uri = URI.create(text.strip());
@@ -45,11 +45,11 @@ record Origin(String scheme, String host, int port) {
     }
 
     /**
-     * Whether the page came from the server that a request goes to, by whatever address and port the client reaches it.
-     * The host must be an address or this machine: any other name may be one that a stranger's name server has made to
-     * point here (DNS rebinding), and the browser takes his page and this server for one.
+     * Returns whether this origin is the server that the request is addressed to. The host must be an IP literal or
+     * localhost: an attacker could point any other name at this server (DNS rebinding), and the browser would treat the
+     * attacker's page as same-origin.
      *
-     * @param hostHeader of the request
+     * @param hostHeader the request's Host header
      */
     boolean isOf(String hostHeader) {
         return isBeyondNameServers()

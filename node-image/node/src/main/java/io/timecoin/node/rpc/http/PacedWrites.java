@@ -8,11 +8,11 @@ import io.netty.handler.stream.ChunkedStream;
 import io.netty.handler.stream.ChunkedWriteHandler;
 
 /**
- * Passes a large buffer on in slices, as fast as the client reads. Written whole, it would be copied into direct memory,
- * which connections with peers need.
+ * Writes a large buffer in slices, as fast as the client reads. Written whole, it would be copied into direct memory,
+ * which peer connections need.
  */
 final class PacedWrites extends ChunkedWriteHandler {
-    /** Name in the pipeline. Handlers behind it see decrypted bytes. */
+    /** Its name in the pipeline. Later handlers see decrypted bytes. */
     static final String NAME = "paced";
 
     /** The size of one TLS record. */

@@ -19,11 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Immutable UTF-8 text for a client. It is kept in chunks, so that the 17 MB of a verbose block are never copied. */
+/** An immutable UTF-8 response body, kept in chunks so that the 17 MB of a verbose block are never copied. */
 public final class Payload {
-    /**
-     * A result up to this size in bytes is never refused: a client must learn that its payment was accepted.
-     */
+    /** A result up to this size in bytes is never rejected: a client must learn that its payment was accepted. */
     private static final int ALWAYS_FITS = 1_024;
 
     private final List<byte[]> chunks;
@@ -32,12 +30,12 @@ public final class Payload {
         this.chunks = List.copyOf(chunks);
     }
 
-    /** The bytes of a text. */
+    /** Encodes a string. */
     public static Payload of(String text) {
         return new Payload(List.of(text.getBytes(UTF_8)));
     }
 
-    /** A JSON value on one line; payloads that it {@linkplain #embedded embeds} are shared, not copied. */
+    /** Serializes JSON on one line; {@linkplain #embedded embedded} payloads are shared, not copied. */
     public static Payload of(JsonNode value) {
         Sink sink = new Sink();
         try {
@@ -48,7 +46,7 @@ public final class Payload {
         return new Payload(sink.chunks);
     }
 
-    /** A JSON value that is charged to a lease as it is written; empty, with nothing charged, if it does not fit. */
+    /** Serializes JSON, charging a lease as it goes; returns empty, with nothing charged, if it does not fit. */
     public static Optional<Payload> within(MemoryBudget.Lease lease, JsonNode value) {
         ChargedSink sink = new ChargedSink(lease);
         try {
@@ -60,27 +58,26 @@ public final class Payload {
         }
     }
 
-    /** This JSON text as a node of a tree, which only {@link #of(JsonNode)} can write. */
+    /** Wraps this JSON text as a tree node, which only {@link #of(JsonNode)} can serialize. */
     public JsonNode embedded() {
         return new POJONode(new Embedded());
     }
 
-    /** With a line break at its end. */
+    /** Returns this payload with a trailing newline. */
     Payload asLine() {
         return new Payload(Stream.concat(chunks.stream(), Stream.of(new byte[] {'\n'})).toList());
     }
 
-    /** In bytes. */
+    /** Returns the length in bytes. */
     long length() {
         return chunks.stream().mapToLong(chunk -> chunk.length).sum();
     }
 
-    /** A view of the chunks. */
+    /** Wraps the chunks without copying them. */
     ByteBuf toBuffer() {
         return Unpooled.wrappedBuffer(chunks.toArray(byte[][]::new));
     }
 
-    /** The text. */
     @Override
     public String toString() {
         return toBuffer().toString(UTF_8);

@@ -26,7 +26,7 @@ final class PemKey {
     private PemKey() {}
 
     /**
-     * @param certified the public key of the certificate, which names algorithm and curve
+     * @param certified the certificate's public key, which determines the algorithm and the curve
      * @throws IllegalArgumentException if the text holds no unencrypted private key
      */
     static PrivateKey parse(String pem, PublicKey certified) throws GeneralSecurityException {
@@ -40,7 +40,7 @@ final class PemKey {
                 .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     }
 
-    /** PrivateKeyInfo of RFC 5208: version 0, the algorithm, the key. */
+    /** Wraps a key in a PrivateKeyInfo (RFC 5208): version 0, the algorithm, the key. */
     private static byte[] wrap(byte[] key, PublicKey certified) {
         byte[] version = {0x02, 0x01, 0x00};
         return element(SEQUENCE, version, algorithm(certified), element(OCTET_STRING, key));

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A whole HTTP request, apart from the connection it came on.
+ * A complete HTTP request, independent of its connection.
  *
- * @param path decoded, without the query, and without a slash at its end
- * @param headers by name in lower case; of one that came several times, all values with commas between them
- * @param client the address of the other end
- * @param encrypted whether it came over TLS
- * @param memory what a large answer is charged to while it is built
+ * @param path decoded, without the query or a trailing slash
+ * @param headers by lower-case name; the values of a repeated header are joined with commas
+ * @param client the remote address
+ * @param encrypted whether it arrived over TLS
+ * @param memory the lease that a large response is charged to while it is built
  */
 public record Request(
         String method,
@@ -26,7 +26,7 @@ public record Request(
         headers = Map.copyOf(headers);
     }
 
-    /** The value of a header, whose name is given in lower case. */
+    /** Returns the value of a header, whose name must be in lower case. */
     public Optional<String> header(CharSequence name) {
         return Optional.ofNullable(headers.get(name.toString()));
     }

@@ -29,24 +29,24 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One connection: takes in a request, has it answered by a virtual thread, and goes on with the next. */
+/** Handles one HTTP connection's requests in sequence, dispatching each to a virtual thread. */
 final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private sealed interface State {
-        /** For the first byte of a request, or the rest of its head. */
+        /** Waiting for a request, or for the rest of its headers. */
         record Waiting() implements State {}
 
         record Receiving(IncomingRequest request) implements State {}
 
-        /** The request has been refused; the rest of its body is dropped, so that the client gets to read why. */
+        /** The request was rejected; the rest of its body is discarded so that the client can read the error. */
         record Discarding() implements State {}
 
-        /** @param number tells a late answer to an earlier request from the one to this */
+        /** @param number distinguishes this request's response from a late response to an earlier one */
         record Answering(long number, Future<?> work) implements State {}
 
-        /** Until the client has read the answer: only then is its next request taken. */
+        /** Writing the response; the next request is read only when that completes. */
         record Sending() implements State {}
 
-        /** After the last answer; whatever else arrives is not read. */
+        /** The last response was sent; further input is ignored. */
         record Closing() implements State {}
     }
 
@@ -119,7 +119,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    /** Checks the credential before a byte of the body is kept. */
+    /** Checks the credential before buffering any of the body. */
     private void begin(ChannelHandlerContext context, HttpRequest head) {
         boolean encrypted = context.pipeline().get(SslHandler.class) != null;
         var incoming =
@@ -142,7 +142,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    /** Sends all bytes of the refusal now. Its end, which may close the connection, follows the end of the request. */
+    /** Sends the error response now, but defers its end, which may close the connection, until the request ends. */
     private void discard(ChannelHandlerContext context, Response refusal) {
         state = new State.Discarding();
         memory.close();
@@ -219,7 +219,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             memory = server.memory().lease();
             state = new State.Waiting();
             arm(context, limits.requestTimeout());
-            // Not from this stack: pipelined requests that are refused at once would nest.
+            // Deferred, because pipelined requests that are rejected at once would recurse.
             context.executor().execute(() -> context.channel().config().setAutoRead(true));
         } else {
             close(context);
@@ -302,7 +302,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    /** The client went away in the middle: nothing that this node's operator could do anything about. */
+    /** The client disconnected mid-request, which is not actionable and so is not logged. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         close(context);

@@ -6,11 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An HTTP answer.
+ * An HTTP response.
  *
- * @param status of HTTP
- * @param contentType empty for an answer without a body
- * @param headers beside those that every answer has
+ * @param contentType empty for a response without a body
+ * @param headers additional to those that every response has
  */
 public record Response(int status, String contentType, Payload body, Map<String, String> headers) {
     private static final String JSON = "application/json";
@@ -19,39 +18,39 @@ public record Response(int status, String contentType, Payload body, Map<String,
         headers = Map.copyOf(headers);
     }
 
-    /** An answer with a text as its body. */
+    /** Creates a response with a text body. */
     public Response(int status, String contentType, String body, Map<String, String> headers) {
         this(status, contentType, Payload.of(body), headers);
     }
 
-    /** An answer with a JSON body. */
+    /** Returns a response with a JSON body. */
     public static Response json(int status, JsonNode body) {
         return new Response(status, JSON, Payload.of(body).asLine(), Map.of());
     }
 
-    /** Success without anything to say. */
+    /** Returns a 204 response. */
     public static Response noContent() {
         return new Response(204, "", "", Map.of());
     }
 
-    /** An error in words: what is wrong and what to do. */
+    /** Returns a JSON error response; the message should say what is wrong and how to fix it. */
     public static Response error(int status, String message) {
         return json(status, Json.object().put("error", message));
     }
 
-    /** The node has no room now; the same request may succeed in a moment. */
+    /** Returns a 503 response that asks the client to retry. */
     static Response busy(String why) {
         return error(503, why + ": try again").with("Retry-After", "1");
     }
 
-    /** An error that also lists what would have worked. */
+    /** Returns an error response that also lists the valid alternatives. */
     static Response error(int status, String message, List<String> available) {
         var body = Json.object().put("error", message);
         available.forEach(body.putArray("available")::add);
         return json(status, body);
     }
 
-    /** The same answer with one more header. */
+    /** Returns a copy with one more header. */
     public Response with(String header, String value) {
         Map<String, String> more = new TreeMap<>(headers);
         more.put(header, value);

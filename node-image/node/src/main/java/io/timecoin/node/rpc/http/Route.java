@@ -1,16 +1,16 @@
 package io.timecoin.node.rpc.http;
 
-/** What answers one method of HTTP on one path, and who may ask. */
+/** Maps an HTTP method and a path to its handler and its access level. */
 public record Route(String method, String path, Audience audience, Endpoint endpoint) {
-    /** Who may use a route. */
+    /** The access level of a route. */
     public enum Audience {
-        /** Anyone who reaches the port, and at any time: the answer decides whether the node is restarted. */
+        /** Public, and exempt from request limits, because the response decides whether the node is restarted. */
         PROBES,
-        /** Anyone who reaches the port: what operators, scrapers and browsers read. */
+        /** Public: read by operators, scrapers and browsers. */
         ANYONE,
-        /** Programs on this machine, and those that present an administrator's credential. */
+        /** Clients with an administrator credential, and loopback clients where loopback is trusted. */
         TRUSTED,
-        /** Programs that present any credential, wherever they run. */
+        /** Clients with any valid credential. */
         AUTHENTICATED
     }
 
@@ -19,10 +19,10 @@ public record Route(String method, String path, Audience audience, Endpoint endp
         return method + " " + path;
     }
 
-    /** Answers requests of one route, on a virtual thread. */
+    /** Handles the requests of one route, on a virtual thread. */
     @FunctionalInterface
     public interface Endpoint {
-        /** The answer; interrupted when the client has been told that it takes too long, or has gone. */
+        /** Returns the response. It is interrupted on a timeout or when the client disconnects. */
         Response answer(Request request) throws InterruptedException;
     }
 }

@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the route of a request, checks who asks, and turns failures into answers. */
+/** Routes requests, authorizes them, and converts failures to error responses. */
 public final class Router {
     private static final Logger LOG = LoggerFactory.getLogger("rpc");
     private static final String OPTIONS = "OPTIONS";
 
-    /** What OPTIONS asks about if it is no route. */
+    /** The request target of a server-wide OPTIONS request. */
     private static final String WHOLE_SERVER = "*";
 
     private final List<Route> routes;
@@ -25,14 +25,14 @@ public final class Router {
         this.access = access;
     }
 
-    /** The outcome of asking for a WebSocket. */
+    /** The outcome of a WebSocket upgrade request. */
     sealed interface Upgrade {
         record Accepted(SocketEndpoint endpoint) implements Upgrade {}
 
         record Refused(Response response) implements Upgrade {}
     }
 
-    /** Whether a request that asks for a WebSocket gets one. */
+    /** Routes and authorizes a WebSocket upgrade request. */
     Upgrade upgrade(Request request) {
         Optional<SocketRoute> found =
                 sockets.stream().filter(socket -> socket.path().equals(request.path())).findAny();
@@ -44,23 +44,23 @@ public final class Router {
                 .orElseGet(() -> new Upgrade.Accepted(found.get().endpoint()));
     }
 
-    /** The answer to a request without a {@link #refusal}, whatever happens. */
+    /** Handles a request that has passed {@link #refusal}. An exception in the handler becomes status 500. */
     Response answer(Request request) throws InterruptedException {
         return withCors(request, respond(request));
     }
 
-    /** Why a request is refused by its headers alone, so that its body need not be read. */
+    /** Returns an error response if the headers alone fail authorization, so that the body need not be read. */
     Optional<Response> refusal(Request request) {
         return access.refusal(request, audience(request))
                 .map(refusal -> withCors(request, refusal));
     }
 
-    /** Whether anything would read the body of this request. */
+    /** Returns whether the request's route reads a body. */
     boolean takesBody(Request request) {
         return find(request).filter(route -> route.method().equals("POST")).isPresent();
     }
 
-    /** Whether the credential that opened a WebSocket is still valid. */
+    /** Returns whether the credential that opened a WebSocket is still valid. */
     boolean stillAdmits(Request handshake) {
         return access.refusal(handshake, Route.Audience.AUTHENTICATED).isEmpty();
     }
@@ -72,7 +72,7 @@ public final class Router {
                 .orElse(response);
     }
 
-    /** Who may ask for this; anyone for what is not there. */
+    /** Returns the access level of the request's route; public if there is no such route. */
     Route.Audience audience(Request request) {
         return find(request).map(Route::audience).orElse(Route.Audience.ANYONE);
     }
@@ -82,7 +82,7 @@ public final class Router {
         return found.isPresent() ? ask(found.get(), request) : withoutRoute(request);
     }
 
-    /** HEAD is GET without the body, which the codec leaves out. */
+    /** HEAD uses the GET route; the codec omits the body. */
     private Optional<Route> find(Request request) {
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         return routes.stream()
@@ -134,7 +134,7 @@ public final class Router {
                         .with("Allow", methods(onPath));
     }
 
-    /** A browser asks this before it lets a page of another origin call; it wants to read that the page may. */
+    /** Handles OPTIONS, including the CORS preflight that a browser sends before a cross-origin call. */
     private Response options(Request request, List<Route> routes) {
         String methods = methods(routes);
         Response answer = Response.noContent().with("Allow", methods);

@@ -103,12 +103,12 @@ public final class ServerCertificate {
         }
     }
 
-    /** When the server's own certificate expires. */
+    /** Returns the expiry of the leaf certificate. */
     public Instant expiry() {
         return expiry;
     }
 
-    /** Why clients refuse the certificate at this time, if they do. */
+    /** Returns why clients would reject the certificate at this time: expired or not yet valid. */
     public Optional<String> problemAt(Instant now) {
         if (now.isAfter(expiry)) {
             return Optional.of("the certificate expired at " + expiry);
@@ -118,7 +118,7 @@ public final class ServerCertificate {
                 : Optional.empty();
     }
 
-    /** Speaks TLS on a connection that begins with a TLS record, and leaves any other as it is. */
+    /** Returns a handler that serves TLS if a connection starts with a TLS record, and plaintext otherwise. */
     OptionalSslHandler newHandler() {
         return new OptionalSslHandler(context);
     }

@@ -3,9 +3,9 @@ package io.timecoin.node.rpc.http;
 import java.util.concurrent.ExecutorService;
 
 /**
- * What all connections of a server share.
+ * The state that all connections of a server share.
  *
- * @param workers a virtual thread for each request or message
+ * @param workers starts a virtual thread for each request or message
  */
 record ServerContext(
         HttpLimits limits,

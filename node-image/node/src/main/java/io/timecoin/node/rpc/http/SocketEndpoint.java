@@ -2,35 +2,35 @@ package io.timecoin.node.rpc.http;
 
 import java.util.Optional;
 
-/** What a WebSocket is connected to. */
+/** The application side of a WebSocket route. */
 @FunctionalInterface
 public interface SocketEndpoint {
     /**
-     * A client has opened a socket.
+     * Creates the session of a new WebSocket.
      *
      * @param handshake the request that opened it
-     * @param memory what the session charges for all that it keeps between messages
-     * @param wake any thread calls it when {@link Session#nextPush} has something; it never waits
+     * @param memory the budget for everything that the session retains between messages
+     * @param wake signals that {@link Session#nextPush} has a message; thread-safe and non-blocking
      */
     Session open(Request handshake, MemoryBudget memory, Runnable wake);
 
-    /** One open socket. */
+    /** The session of one open WebSocket. */
     interface Session {
         /**
-         * The answer to a message, if it wants one. Several messages of one socket are answered side by side.
+         * Returns the response to a message, if it needs one. Messages of one socket are handled concurrently.
          *
-         * @param memory what a large answer is charged to while it is built
+         * @param memory the lease that a large response is charged to while it is built
          */
         Optional<Payload> answer(String message, MemoryBudget.Lease memory)
                 throws InterruptedException;
 
         /**
-         * The next message that goes to the client without being asked for, or nothing when none waits. Called by one
-         * thread at a time, and only while the client reads.
+         * Returns the next queued server-initiated message, if any. Called by one thread at a time, and only while the
+         * channel is writable.
          */
         Optional<String> nextPush();
 
-        /** The socket is gone; called once. */
+        /** Called once, when the socket has closed. */
         void closed();
     }
 }

@@ -1,6 +1,6 @@
 package io.timecoin.node.rpc.http;
 
-/** Where clients open a WebSocket; they present a credential as for {@link Route.Audience#AUTHENTICATED}. */
+/** Maps a path to a WebSocket endpoint, which requires {@link Route.Audience#AUTHENTICATED} access. */
 public record SocketRoute(String path, SocketEndpoint endpoint) {
     @Override
     public String toString() {

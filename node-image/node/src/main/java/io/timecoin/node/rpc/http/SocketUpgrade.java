@@ -16,16 +16,14 @@ import io.netty.handler.codec.http.websocketx.WebSocketVersion;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import java.util.Optional;
 
-/** Turns a connection from HTTP into a WebSocket (RFC 6455). */
+/** Upgrades an HTTP connection to a WebSocket (RFC 6455). */
 final class SocketUpgrade {
     private static final String VERSION = WebSocketVersion.V13.toHttpHeaderValue();
 
-    /**
-     * What is spoken, for clients that ask: a browser closes a socket whose server takes up none of its page's offers.
-     */
+    /** The subprotocol, for clients that offer any: a browser closes the socket if the server selects none. */
     private static final String SPOKEN = "jsonrpc";
 
-    /** Messages written to the socket at once, for a payment alone brings several to those who follow it. */
+    /** Messages per flush, because a single payment produces several notifications. */
     private static final int WRITTEN_TOGETHER = 64;
 
     private SocketUpgrade() {}
@@ -35,7 +33,7 @@ final class SocketUpgrade {
                 .containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
     }
 
-    /** The answer to a request that has no place outside of a WebSocket. */
+    /** Returns a 426 (Upgrade Required) response. */
     static Response required(String message) {
         return Response.error(426, message)
                 .with("Connection", "upgrade")
@@ -43,7 +41,7 @@ final class SocketUpgrade {
                 .with("Sec-WebSocket-Version", VERSION);
     }
 
-    /** Why a request that asks for a WebSocket is no handshake. */
+    /** Returns an error response if an upgrade request is not a valid WebSocket handshake. */
     static Optional<Response> fault(HttpRequest head) {
         String version = head.headers().get(HttpHeaderNames.SEC_WEBSOCKET_VERSION, "none");
         if (!version.equals(VERSION)) {
@@ -59,8 +57,7 @@ final class SocketUpgrade {
     }
 
     /**
-     * Answers a handshake without a fault, and puts the socket in the place of the handler of requests; on the event
-     * loop.
+     * Completes a valid handshake and replaces the HTTP handler with the WebSocket handlers. Runs on the I/O thread.
      */
     static void perform(
             Channel channel,

@@ -6,15 +6,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a request asks for (RFC 9112 §3.2): {@code /status}, {@code http://host/status} as proxies write it, or {@code *}.
+ * A request target (RFC 9112 §3.2): {@code /status}, a proxy's {@code http://host/status}, or {@code *}.
  *
- * @param host with its port, if the target names one; it counts, and the header Host does not
- * @param path decoded, without the query, and without a slash at its end
+ * @param host the host and port of an absolute target, which override the Host header
+ * @param path decoded, without the query or a trailing slash
  */
 record Target(Optional<String> host, String path) {
     private static final Pattern ABSOLUTE = Pattern.compile("(?i)https?://([^/?#]+)(.*)");
 
-    /** @throws IllegalArgumentException if a percent sign is followed by no two hex digits */
+    /** @throws IllegalArgumentException if a percent sign is not followed by two hex digits */
     static Target parse(String text) {
         Matcher absolute = ABSOLUTE.matcher(text);
         return absolute.matches()

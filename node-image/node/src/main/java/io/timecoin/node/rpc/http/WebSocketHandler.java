@@ -20,17 +20,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One open WebSocket: each message is answered by a virtual thread, and pushed messages go out as fast as the client
- * reads. A client that sends faster than it is answered, or does not read its answers, is not read from meanwhile. A
- * socket whose token was revoked is closed at its next frame, which pings bring about.
+ * Handles one WebSocket: each message runs on a virtual thread, and notifications are pushed as fast as the client
+ * reads. Reads pause while a client sends too fast or does not read its responses. A socket whose token was revoked is
+ * closed at its next frame, which pings guarantee.
  */
 final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame> {
-    /** Messages of one socket in work at once: enough to keep the node busy, too few to crowd out other clients. */
+    /** Concurrent messages per socket: enough to keep the node busy, too few to starve other clients. */
     static final int MAX_IN_WORK = 64;
 
     private static final Duration PING_AFTER = Duration.ofSeconds(30);
 
-    /** A client that answers none of so many pings is gone. */
+    /** A client is disconnected after this many unanswered pings. */
     private static final int MAX_UNANSWERED = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger("rpc");
@@ -58,7 +58,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         this.session = endpoint.open(handshake, server.memory(), this::wake);
     }
 
-    /** Goes before this handler, and tells it when the client is silent, however much is written to it. */
+    /** Returns the handler that precedes this one and signals read inactivity, regardless of writes. */
     static IdleStateHandler silence() {
         return new IdleStateHandler(PING_AFTER.toSeconds(), 0, 0, TimeUnit.SECONDS);
     }
@@ -115,7 +115,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         readOrWait();
     }
 
-    /** Leaves with the next push, so that the answers and notices of a tick share a write to the socket. */
+    /** Flushed by the next push, so that the responses and notifications of a tick share one socket write. */
     private void queue(Payload payload, MemoryBudget.Lease memory) {
         memory.resize(payload.length());
         var _ =
@@ -129,7 +129,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         }
     }
 
-    /** What does not fit now follows when the client has read. */
+    /** Writes notifications while the channel is writable; the rest follow once the client has read. */
     private void push() {
         woken.set(false);
         boolean more = true;
@@ -141,7 +141,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         channel.flush();
     }
 
-    /** A client that makes room reads: that is a sign of life too, for its pongs wait while it has no room. */
+    /** Becoming writable proves that the client is alive; its pongs are not read while the channel is unwritable. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (channel.isWritable()) {
@@ -156,7 +156,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         channel.config().setAutoRead(room && channel.isWritable() && !incoming.isWaiting());
     }
 
-    /** A silent client is asked whether it is still there, and let go when it does not say. */
+    /** Pings an idle client, and disconnects it if it does not respond. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IncomingMessages.WaitChanged) {
@@ -177,13 +177,13 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         session.closed();
     }
 
-    /** The client broke the protocol or went away: nothing that this node's operator could do anything about. */
+    /** The client violated the protocol or disconnected, which is not actionable and so is not logged. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         var _ = channel.close();
     }
 
-    /** Does not wait for the frame to leave: a client that has stopped reading would keep its answers in memory. */
+    /** Does not wait for the frame to be sent: a client that has stopped reading would pin its responses in memory. */
     private void close(WebSocketCloseStatus status) {
         write(new CloseWebSocketFrame(status));
         var _ = channel.close();

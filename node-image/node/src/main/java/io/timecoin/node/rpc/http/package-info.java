@@ -1,4 +1,4 @@
-/** A small HTTP/1.1 server on Netty: connections and their limits, routes, access, answers in JSON. */
+/** A small HTTP/1.1 and WebSocket server on Netty, with connection limits, routing and access control. */
 @NullMarked
 package io.timecoin.node.rpc.http;
 

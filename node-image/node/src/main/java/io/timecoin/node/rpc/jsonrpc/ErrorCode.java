@@ -1,24 +1,24 @@
 package io.timecoin.node.rpc.jsonrpc;
 
-/** Codes of errors (api.md; those above -32,000 are Bitcoin's, which the original node took over). */
+/** The JSON-RPC error codes (api.md). Those above -32,000 are Bitcoin Core's, which the reference node adopted. */
 public enum ErrorCode {
     PARSE_ERROR(-32_700),
     INVALID_REQUEST(-32_600),
     METHOD_NOT_FOUND(-32_601),
     INVALID_PARAMETER(-32_602),
-    /** A step of a recovery does not fit what the node holds. */
+    /** A recovery step conflicts with the node's state. */
     RECOVERY_REFUSED(-32_007),
     /** The credential is valid, but does not allow this method. */
     FORBIDDEN(-32_006),
-    /** The client made too many calls in a short time; the same call succeeds later. */
+    /** The client exceeded a limit, such as its call rate; the call can be retried later. */
     LIMIT_EXCEEDED(-32_005),
-    /** The node cannot do it now; the same call may succeed later. */
+    /** The node cannot serve the call now; it may succeed later. */
     BUSY(-32_004),
-    /** A transaction breaks a rule; the same one never succeeds. */
+    /** The transaction violates a rule, and will never be accepted. */
     TRANSACTION_REFUSED(-26),
-    /** A value has the right type and cannot be right, e.g. a negative height. */
+    /** A value has the right type but is invalid, such as a negative height. */
     OUT_OF_RANGE(-8),
-    /** A block or transaction is not there. */
+    /** The requested item, such as a block or a transaction, was not found. */
     NOT_FOUND(-5);
 
     private final int code;

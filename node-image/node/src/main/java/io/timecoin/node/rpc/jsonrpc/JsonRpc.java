@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Calls methods as JSON-RPC 2.0 says (jsonrpc.org/specification; sections are cited as §), and as clients of Bitcoin Core
- * call them.
+ * Dispatches JSON-RPC 2.0 requests (jsonrpc.org/specification; sections are cited as §) and the 1.0-style requests of
+ * Bitcoin Core clients.
  */
 public final class JsonRpc {
-    /** Calls in one batch: enough for a page of blocks, and done well within the time that an answer may take. */
+    /** Maximum calls per batch: enough for a page of blocks, and well within the response timeout. */
     static final int MAX_BATCH = 100;
 
     private final Map<String, Method> methods = new LinkedHashMap<>();
@@ -29,9 +29,9 @@ public final class JsonRpc {
     }
 
     /**
-     * The answer to a request or a batch; nothing if it holds notifications only.
+     * Returns the response to a request or a batch; empty if it contains only notifications.
      *
-     * @param budget of the client; a request that exceeds it is refused as a whole
+     * @param budget the client's rate limit; a request that exceeds it is rejected as a whole
      */
     public Optional<JsonNode> answer(String text, CallBudget budget) throws InterruptedException {
         return answer(
@@ -46,7 +46,7 @@ public final class JsonRpc {
                 });
     }
 
-    /** The same, with every call of a method made through an invoker. */
+    /** Does the same, routing every call through an invoker. */
     public Optional<JsonNode> answer(String text, CallBudget budget, Invoker invoker)
             throws InterruptedException {
         JsonNode request;
@@ -83,8 +83,8 @@ public final class JsonRpc {
     }
 
     /**
-     * The status of HTTP that goes with an answer. JsonRpcVersion 1 says with it that a call has failed, as Bitcoin Core does;
-     * otherwise it is a success to have an answer.
+     * Returns the HTTP status for a response. A failed version 1 call gets an error status, as in Bitcoin Core; every
+     * other response gets 200.
      */
     public static int httpStatus(JsonNode answer) {
         boolean failed =
@@ -99,7 +99,7 @@ public final class JsonRpc {
         return code == ErrorCode.METHOD_NOT_FOUND.code() ? 404 : 500;
     }
 
-    /** §6. */
+    /** Handles a batch (§6). */
     private Optional<JsonNode> batch(JsonRpcVersion version, JsonNode requests, Invoker invoker)
             throws InterruptedException {
         if (requests.isEmpty() || requests.size() > MAX_BATCH) {
@@ -127,7 +127,7 @@ public final class JsonRpc {
         return method != null && method.body() instanceof Method.Pipelined;
     }
 
-    /** From the last one: answers come in order, so the thread is woken once. */
+    /** Awaits the last call first: results complete in order, so the thread is woken only once. */
     private static void finish(List<Answer> begun, ArrayNode answers) throws InterruptedException {
         Deque<ObjectNode> finished = new ArrayDeque<>();
         for (Answer answer : begun.reversed()) {
@@ -137,7 +137,7 @@ public final class JsonRpc {
         begun.clear();
     }
 
-    /** Of a request that has begun; nothing for a notification. */
+    /** The pending response to a started request; empty for a notification. */
     private interface Answer {
         Optional<ObjectNode> await() throws InterruptedException;
     }
@@ -150,7 +150,7 @@ public final class JsonRpc {
             return () -> Optional.of(failure(version, id, ErrorCode.INVALID_REQUEST, fault.get()));
         }
         Method.Result result = call(request, invoker);
-        // §4.1: who gives no id wants no answer, not even of an error. Bitcoin clients get one.
+        // §4.1: a request without an ID gets no response, even on error, except in version 1.
         boolean isWanted = request.has("id") || version == JsonRpcVersion.V1;
         return () -> {
             ObjectNode answer = await(version, id, result);
@@ -189,7 +189,7 @@ public final class JsonRpc {
         return method;
     }
 
-    /** What keeps a value from being a request object (§4). */
+    /** Returns why a value is not a valid request object (§4). */
     private static Optional<String> fault(JsonNode request) {
         if (!request.isObject()) {
             return Optional.of("a request is a JSON object");
@@ -210,13 +210,13 @@ public final class JsonRpc {
         return value.isTextual() || value.isNumber() || value.isNull();
     }
 
-    /** The id to answer with: null where the request's own cannot be told (§5). */
+    /** Returns the ID for the response: JSON null if the request's ID is missing or invalid (§5). */
     private static JsonNode idOf(JsonNode request) {
         JsonNode id = request.path("id");
         return isId(id) ? id : NullNode.instance;
     }
 
-    /** A text that breaks a limit of the parser, e.g. of nesting, does so at no particular place. */
+    /** Describes a parse error. One that violates a parser limit, such as nesting, has no location. */
     private static String reason(JsonProcessingException failure) {
         String where =
                 Optional.ofNullable(failure.getLocation())
@@ -230,17 +230,17 @@ public final class JsonRpc {
         return version.error(id, new CallException(code, message));
     }
 
-    /** Stands between a call and its method: may refuse the call, or replace the result. */
+    /** Intercepts method calls, and may reject a call or replace its result. */
     @FunctionalInterface
     public interface Invoker {
         Method.Result invoke(Method method, Parameters parameters)
                 throws CallException, InterruptedException;
     }
 
-    /** How much one client may still ask. */
+    /** The remaining rate limit of one client. */
     @FunctionalInterface
     public interface CallBudget {
-        /** Takes so many calls from what is left; false, and nothing taken, if that is not enough. */
+        /** Deducts the calls; returns false, deducting nothing, if too few remain. */
         boolean take(int calls);
     }
 }

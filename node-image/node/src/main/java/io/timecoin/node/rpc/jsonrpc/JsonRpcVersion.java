@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.node.rpc.http.Json;
 import java.util.Optional;
 
-/** The two forms of JSON-RPC; a request says which one it has, and its answer has the same. */
+/** The two JSON-RPC versions. A response uses the version of its request. */
 enum JsonRpcVersion {
-    /** What Bitcoin Core and its clients speak: no name of a version, and always both a result and an error. */
+    /** Bitcoin Core's dialect: responses have no version field, and always both a result and an error field. */
     V1,
-    /** jsonrpc.org/specification. */
+    /** JSON-RPC 2.0 (jsonrpc.org/specification). */
     V2;
 
-    /** Of a request, or of the first one of a batch; nothing for one that is not known. */
+    /** Returns the version of a request, or of the first request in a batch; empty if it is unsupported. */
     static Optional<JsonRpcVersion> of(JsonNode request) {
         JsonNode one = request.isArray() ? request.path(0) : request;
         JsonNode named = one.path("jsonrpc");

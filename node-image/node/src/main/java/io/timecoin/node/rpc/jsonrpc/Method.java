@@ -4,24 +4,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * A method that clients call.
+ * A JSON-RPC method.
  *
- * @param parameters their names in order; all may be left out as far as the body allows
+ * @param parameters the parameter names in positional order; the body decides which are required
  */
 public record Method(String name, List<String> parameters, Body body) {
     public Method {
         parameters = List.copyOf(parameters);
     }
 
-    /** What a method does. */
+    /** The implementation of a method. */
     @FunctionalInterface
     public interface Body {
         JsonNode call(Parameters parameters) throws CallException, InterruptedException;
     }
 
     /**
-     * A body that hands its work on, in order, and has a small result. Of such calls that follow each other in a batch, all
-     * begin before any is awaited.
+     * A body that queues its work in order and has a small result. Consecutive calls of this kind in a batch all start
+     * before any is awaited.
      */
     public interface Pipelined extends Body {
         Result begin(Parameters parameters) throws CallException;
@@ -32,7 +32,7 @@ public record Method(String name, List<String> parameters, Body body) {
         }
     }
 
-    /** Of a call that has begun. */
+    /** The pending result of a started call. */
     @FunctionalInterface
     public interface Result {
         JsonNode await() throws CallException, InterruptedException;

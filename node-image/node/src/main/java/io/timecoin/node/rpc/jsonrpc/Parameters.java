@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of one call by name. They come as an array in order, as an object, or not at all; a single value that
- * is neither is the first parameter, as in the original node (api.md). A null counts as left out.
+ * Provides the parameters of one call by name. They may be positional, named or absent; a single scalar is the first
+ * parameter, as in the reference node (api.md). A null counts as omitted.
  */
 public final class Parameters {
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]*");
@@ -62,7 +62,7 @@ public final class Parameters {
         return method.name() + " takes " + method.parameters();
     }
 
-    /** A parameter that must be there. */
+    /** Returns a required parameter. */
     public JsonNode required(String name) throws CallException {
         JsonNode value = byName.get(name);
         if (value == null) {
@@ -71,7 +71,7 @@ public final class Parameters {
         return value;
     }
 
-    /** A parameter that must be a text. */
+    /** Returns a required string parameter. */
     public String text(String name) throws CallException {
         JsonNode value = required(name);
         if (!value.isTextual()) {
@@ -81,7 +81,7 @@ public final class Parameters {
         return value.textValue();
     }
 
-    /** A parameter that must be the height of a block: a whole number from 0. */
+    /** Returns a required block height: a non-negative integer. */
     public long height(String name) throws CallException {
         JsonNode value = required(name);
         if (!value.isIntegralNumber()) {
@@ -96,7 +96,7 @@ public final class Parameters {
         return value.longValue();
     }
 
-    /** A parameter that must be the id of a transaction or a block: 64 hex digits. */
+    /** Returns a required transaction ID or block hash: 64 hex digits. */
     public Hash hash(String name) throws CallException {
         String text = text(name);
         if (!HEX.matcher(text).matches()) {
@@ -111,12 +111,11 @@ public final class Parameters {
         return Hash.fromHex(text);
     }
 
-    /** Whether a parameter was given. */
     public boolean has(String name) {
         return byName.containsKey(name);
     }
 
-    /** A parameter that may be left out and otherwise is a whole number within bounds. */
+    /** Returns an optional integer parameter within inclusive bounds. */
     public long optionalWhole(String name, long otherwise, long least, long most)
             throws CallException {
         JsonNode value = byName.get(name);
@@ -136,7 +135,7 @@ public final class Parameters {
         return value.longValue();
     }
 
-    /** A parameter that may be left out and otherwise is true or false. */
+    /** Returns an optional boolean parameter. */
     public boolean optionalTruth(String name, boolean otherwise) throws CallException {
         JsonNode value = byName.get(name);
         if (value == null) {
@@ -150,7 +149,7 @@ public final class Parameters {
         return value.booleanValue();
     }
 
-    /** A parameter that may be left out and otherwise says how much is wanted: a number from 0, or true for 1. */
+    /** Returns an optional verbosity: an integer from 0, or a boolean for 0 and 1. */
     public long optionalDetail(String name, long otherwise, long most) throws CallException {
         JsonNode value = byName.get(name);
         return value != null && value.isBoolean()
@@ -158,7 +157,7 @@ public final class Parameters {
                 : optionalWhole(name, otherwise, 0, most);
     }
 
-    /** A parameter that may be left out and otherwise is a list of texts. */
+    /** Returns an optional list of strings; empty if it is omitted. */
     public List<String> optionalTexts(String name, int atMost) throws CallException {
         JsonNode value = byName.get(name);
         if (value == null) {

@@ -1,4 +1,4 @@
-/** JSON-RPC 2.0 itself: requests, batches, notifications, parameters and errors, whatever the methods are. */
+/** The JSON-RPC protocol, independent of any method: requests, batches, notifications, parameters and errors. */
 @NullMarked
 package io.timecoin.node.rpc.jsonrpc;
 
