@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine;
 
-/** The command line {@code timenet}. */
+/** The entry point of the {@code timenet} CLI. */
 public final class Timenet {
     private Timenet() {}
 
-    /** With the property {@code timenet.rehearsal}, which the launcher sets after a build, it only rehearses. */
+    /** Only runs AOT training if {@code timenet.rehearsal} is set, as the launcher does after a build. */
     public static void main(String[] arguments) throws IOException {
         if (Boolean.getBoolean("timenet.rehearsal")) {
             Rehearsal.run(Machine.ofProcess(), Timenet::run);
@@ -26,7 +26,7 @@ public final class Timenet {
                 .execute(TimenetCommand.commandLine(machine, List.of(arguments)), arguments);
     }
 
-    /** The whole command line, working with this machine. */
+    /** Builds the complete command tree for the given context. */
     public static CommandLine commandLine(Machine machine) {
         return TimenetCommand.commandLine(machine);
     }

@@ -1,4 +1,4 @@
-/** The program {@code timenet}: its commands, and how failures are told. */
+/** The entry point of the {@code timenet} CLI, which runs networks locally or on Kubernetes. */
 @NullMarked
 package io.timecoin.timenet;
 

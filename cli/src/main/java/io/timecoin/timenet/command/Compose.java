@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes a network as a Compose project. */
+/** Implements {@code timenet compose}, which writes a network as a Docker Compose project. */
 @Command(
         name = "compose",
         description =

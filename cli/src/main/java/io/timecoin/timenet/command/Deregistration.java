@@ -21,21 +21,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Takes a network's masternodes off a shared chain before their data is deleted. It sets {@code spec.deregistered} and follows
- * the condition {@code Scaled}; the supervisor or operator makes every decision.
+ * Deregisters a network's masternodes from a shared chain before their data is deleted. It sets {@code
+ * spec.deregistered} and watches the {@code Scaled} condition; the supervisor or operator makes every decision.
  */
 record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource clock) {
 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final String COLLATERAL_MISSING = "CollateralMissing";
 
-    /** Reasons of {@code Scaled} that last until the owner acts. */
+    /** Reasons of the {@code Scaled} condition that need manual action. */
     private static final Set<String> REFUSALS = Set.of("LeaveRefused", COLLATERAL_MISSING);
 
     /**
-     * Returns once no other owner depends on this network's masternodes; at once if none does.
+     * Waits until no other owner depends on this network's masternodes.
      *
-     * @throws CommandException if they cannot leave, or have not within the timeout
+     * @throws CommandException if deregistration is refused or times out
      */
     void run(WaitLimit limit) throws IOException, InterruptedException {
         TimeNetwork before = network.desired();
@@ -59,7 +59,7 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
         }
     }
 
-    /** A registration that was sent takes effect even if its node is gone by then. */
+    /** A pending registration counts too: it takes effect even if its node has been deleted. */
     private static boolean isNeeded(TimeNetwork desired, TimeNetworkStatus status) {
         SharedChain chain = new SharedChain(desired.getSpec(), Optional.ofNullable(status.chain()));
         boolean isChanging =

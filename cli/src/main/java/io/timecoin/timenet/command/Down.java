@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Takes a network down. */
+/** Implements {@code timenet down}, which stops a network and optionally deletes its data. */
 @Command(
         name = "down",
         description = "Stops a network and keeps its keys and chain. timenet up resumes it.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Edits {@code spec.endorse}. */
+/** Implements {@code timenet endorse}, which edits {@code spec.endorse}. */
 @Command(
         name = "endorse",
         description =
@@ -59,7 +59,7 @@ final class Endorse implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    /** An API server drops a field that its CRD lacks, and reports success. */
+    /** Reads the spec back, because the API server silently drops fields that its CRD lacks. */
     private static void store(PlacedNetwork placed, TimeNetwork wanted) throws IOException {
         placed.change(wanted);
         if (placed.desired().getSpec().endorse().isEmpty()

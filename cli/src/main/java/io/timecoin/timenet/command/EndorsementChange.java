@@ -16,19 +16,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What {@code timenet endorse} does to a network.
+ * The change that {@code timenet endorse} applies to a network.
  *
  * @param endorsed the new {@code spec.endorse}
- * @param report lines that say what follows for each masternode
+ * @param report one line per masternode that describes the effect
  */
 record EndorsementChange(List<String> endorsed, List<String> report) {
-    /** No prefixes: anybody can register a masternode whose ID starts like another's. */
+    /** Prefixes are rejected: anyone can register a masternode whose ID starts like another's. */
     private static final Pattern NODE_ID = Pattern.compile("[0-9a-fA-F]{64}");
 
     /**
-     * The distinct node IDs among the arguments, in lower case.
+     * Returns the distinct node IDs in the arguments, in lower case.
      *
-     * @throws CommandException if one is no node ID
+     * @throws CommandException if an argument is not a node ID
      */
     static List<String> parse(List<String> arguments) {
         for (String argument : arguments) {
@@ -41,7 +41,7 @@ record EndorsementChange(List<String> endorsed, List<String> report) {
         return arguments.stream().map(id -> id.toLowerCase(Locale.ROOT)).distinct().toList();
     }
 
-    /** @throws CommandException if the chain is closed, or a masternode is the network's own */
+    /** Adds endorsements. Fails if the chain is closed or a masternode belongs to this network. */
     static EndorsementChange endorse(
             TimeNetworkSpec spec, TimeNetworkStatus status, List<String> ids) {
         if (spec.chain().join() == null && spec.chain().admission() == Admission.CLOSED) {
@@ -57,7 +57,7 @@ record EndorsementChange(List<String> endorsed, List<String> report) {
                         .toList());
     }
 
-    /** @throws CommandException if a masternode is the network's own */
+    /** Withdraws endorsements. Fails for this network's own masternodes, unless the spec lists them. */
     static EndorsementChange withdraw(
             TimeNetworkSpec spec, TimeNetworkStatus status, List<String> ids) {
         refuseOwn(status, ids.stream().filter(id -> !spec.endorse().contains(id)).toList());

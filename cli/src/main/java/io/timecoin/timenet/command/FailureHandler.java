@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
-/** Tells people why a command failed. One that nobody expects is a defect and keeps its trace. */
+/** Maps expected exceptions to an error message and exit code. Others are bugs and keep their stack trace. */
 public record FailureHandler(Terminal terminal) implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(

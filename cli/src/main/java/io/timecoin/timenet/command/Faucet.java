@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Gives coins of a test network away. */
+/** Implements {@code timenet faucet}, which sends coins from a test network's funding key. */
 @Command(
         name = "faucet",
         description =

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Watches a network become what a command asked for, and tells it as it goes. */
+/** Polls a network until a wait condition is met, and prints its progress and events. */
 final class Follower {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
 
-    /** An event that has not come by then was not written: an operator goes on without it. */
+    /** How long to wait for a rollout's final event, which the operator may have failed to write. */
     private static final Duration LAST_EVENT = Duration.ofSeconds(10);
 
     private final Machine machine;
@@ -29,15 +29,15 @@ final class Follower {
     private final Progress progress;
     private final Set<String> eventsShown;
 
-    /** Whether a wave was shown, and the end of its rollout not yet. */
+    /** Whether a wave event has been printed, but not yet the end of its rollout. */
     private boolean endIsUntold;
 
     private boolean usableIsTold;
 
     /**
-     * Follows from now on.
+     * Creates a watcher whose timeout starts now.
      *
-     * @param told events that are not shown
+     * @param told earlier events, which are not printed
      */
     Follower(Machine machine, PlacedNetwork network, Goal goal, Set<String> told) {
         this.machine = machine;
@@ -49,9 +49,9 @@ final class Follower {
     }
 
     /**
-     * Waits for the end of it; an interruption of the command changes nothing.
+     * Waits for the outcome. Interrupting the command does not cancel the change.
      *
-     * @param farewell what to say to who interrupts it
+     * @param farewell the message to print if the command is interrupted
      */
     Outcome follow(WaitLimit limit, String farewell) throws InterruptedException {
         Thread interrupted = new Thread(() -> progress.keep(farewell));
@@ -95,7 +95,7 @@ final class Follower {
                 progress.show(
                         StatusLines.progress(network.started(), network.masternodes(), status));
             }
-            // The status grows with the network, and so does the CPU for reading it.
+            // Poll large networks less often: their status takes more CPU to parse.
             Thread.sleep(LOOK_AGAIN.multipliedBy(1 + status.members().size() / 10));
         }
     }
@@ -109,7 +109,7 @@ final class Follower {
         }
     }
 
-    /** An operator stores the end first, and tells of it a moment later. */
+    /** The operator writes the final status first, and emits the event shortly afterwards. */
     private void showLastEvents(TimeNetworkStatus status) throws InterruptedException {
         boolean hasEnded = status.rollout() != null && status.rollout().completedAt() != null;
         Instant end = machine.clock().instant().plus(LAST_EVENT);

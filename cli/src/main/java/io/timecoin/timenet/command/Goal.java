@@ -17,18 +17,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What a command has asked of a network, and whether it has come to that.
+ * The state that a command waits for a network to reach.
  *
- * @param isWanted whether a spec still asks for it: somebody else may have changed the network since
- * @param takenBack when the rollout began that was rolled back before the command, which does not ask for it again
+ * @param isWanted whether a spec still requests that state; another client may have changed it
+ * @param takenBack the start time of a rollout that was rolled back before this command, which does not retry it
  */
 record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
-    /** All masternodes run this image. */
+    /** Waits until all masternodes run this image. */
     static Goal image(String image) {
         return new Goal(spec -> spec.image().equals(image), Optional.empty());
     }
 
-    /** Image and masternodes are those of this spec. */
+    /** Waits until the image and masternodes match this spec. */
     static Goal spec(TimeNetworkSpec asked) {
         return new Goal(
                 spec ->
@@ -37,7 +37,7 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
                 Optional.empty());
     }
 
-    /** The network runs, whatever is wanted of it. */
+    /** Waits until the network runs, whatever its spec. */
     static Goal running(TimeNetworkStatus before) {
         return new Goal(
                 _ -> true,
@@ -46,7 +46,7 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
                         .map(RolloutStatus::startedAt));
     }
 
-    /** How it ended, if another change took its place. */
+    /** Returns an outcome if another change has superseded this one. */
     Optional<Outcome> superseded(TimeNetwork desired) {
         return isWanted.test(desired.getSpec())
                 ? Optional.empty()
@@ -54,9 +54,9 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
     }
 
     /**
-     * How it ended, if it did.
+     * Returns the outcome, or empty to keep waiting.
      *
-     * @param whole whether no person has stopped a masternode: such a one has no connections, and is not waited for
+     * @param whole false if a masternode was stopped manually; its handshakes are then not awaited
      */
     Optional<Outcome> reached(TimeNetwork desired, TimeNetworkStatus status, boolean whole) {
         if (!isAbout(status, desired)) {
@@ -91,14 +91,14 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
         if (waiting.isPresent()) {
             return waiting.map(Condition::getMessage).map(Outcome.Held::new);
         }
-        // A network that was taken back still grows and shrinks.
+        // Scaling continues after a rollback, so wait for it.
         return failed.filter(rollout ->
                         rollout.step() != RolloutStep.ROLLED_BACK
                                 || scaled(desired, status).isPresent())
                 .map(_ -> new Outcome.Failed(StatusLines.failure(status)));
     }
 
-    /** An annotation changes no generation, so the status may not show it yet. */
+    /** Annotations do not change the generation, so the status may not reflect a promotion yet. */
     private static boolean isPromoted(TimeNetwork desired, TimeNetworkStatus status) {
         RolloutStatus rollout = status.rollout();
         return rollout != null
@@ -109,14 +109,14 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
         return takenBack.filter(rollout.startedAt()::equals).isPresent();
     }
 
-    /** What was stored before the last change says nothing about it. */
+    /** A status from an older generation says nothing about the current spec. */
     private static boolean isAbout(TimeNetworkStatus status, TimeNetwork desired) {
         Long observed = status.observedGeneration();
         return observed != null
                 && observed >= requireNonNullElse(desired.getMetadata().getGeneration(), 0L);
     }
 
-    /** Masternodes that join and leave are waited for, unless a person has to do something first. */
+    /** Returns empty while scaling is in progress, unless it needs manual action. */
     private static Optional<Outcome> scaled(TimeNetwork desired, TimeNetworkStatus status) {
         Optional<Condition> unfinished =
                 condition(status, "Scaled").filter(scaled -> scaled.getStatus().equals("False"));
@@ -125,7 +125,7 @@ record Goal(Predicate<TimeNetworkSpec> isWanted, Optional<Instant> takenBack) {
         }
         String reason = unfinished.get().getReason();
         if (reason.equals("CollateralMissing") && desired.getSpec().chain().join() != null) {
-            // Nobody who joins can have paid before: the address is new.
+            // A joining network's funding address is new, so it cannot have been funded yet.
             return Optional.of(
                     new Outcome.Held(
                             unfinished.get().getMessage()

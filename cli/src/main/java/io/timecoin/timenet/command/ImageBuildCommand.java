@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Builds images from the checkout: for this machine, and as container images. */
+/** Implements {@code timenet image build}, which builds local and container images from the checkout. */
 @Command(
         name = "build",
         description = {
@@ -40,9 +40,9 @@ import picocli.CommandLine.Parameters;
 final class ImageBuildCommand implements Callable<Integer> {
     private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
 
-    /** What an image is built for. */
+    /** The destination of a built image. */
     private enum Kind {
-        /** The local platform of this machine. */
+        /** The image store of the local platform. */
         LOCAL,
         ARCHIVE,
         PUSHED
@@ -112,7 +112,7 @@ final class ImageBuildCommand implements Callable<Integer> {
         }
     }
 
-    /** What was asked for, or else what it is for. */
+    /** Returns the requested destinations, or the defaults for the image. */
     private Set<Kind> kinds(boolean containerOnly) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         if (archive || output.isPresent()) {
@@ -196,7 +196,7 @@ final class ImageBuildCommand implements Callable<Integer> {
                 .resolve("target/jib-image.tar");
     }
 
-    /** A masternode that crashes comes back as it was: the image that it runs must not change under it. */
+    /** Refuses to replace an image in use: a crashed masternode must restart with the same code. */
     private void requireUnused(ImageReference name) {
         List<String> users = new ImageSource(machine).usersOf(name);
         if (!users.isEmpty()) {

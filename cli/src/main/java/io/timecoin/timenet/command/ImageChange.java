@@ -11,16 +11,16 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 
-/** Changes the image of a network and tells how it went. */
+/** Changes a network's image and reports the result of the rollout. */
 record ImageChange(Machine machine, PlacedNetwork network) {
-    /** True if the network wants this image and runs it everywhere. */
+    /** Whether the spec names this image and all masternodes already run it. */
     boolean isNothing(String image) {
         TimeNetworkStatus status = network.status();
         boolean wanted = network.desired().getSpec().image().equals(image);
         return wanted && image.equals(status.image()) && status.failedRevision() == null;
     }
 
-    /** Stores the wanted network and waits until it is there; returns the exit code. */
+    /** Applies the spec, waits for the rollout, and returns the exit code. */
     int apply(TimeNetwork wanted, WaitLimit limit) throws IOException, InterruptedException {
         TimeNetworkStatus before = network.status();
         Optional<String> refusal = KnownRules.refusal(before, wanted.getSpec().image());

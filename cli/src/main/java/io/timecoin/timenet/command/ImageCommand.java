@@ -2,7 +2,7 @@ package io.timecoin.timenet.command;
 
 import picocli.CommandLine.Command;
 
-/** Holds the commands on images. */
+/** The parent of the {@code timenet image} subcommands. */
 @Command(
         name = "image",
         synopsisSubcommandLabel = "COMMAND",

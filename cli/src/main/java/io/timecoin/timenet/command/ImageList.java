@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
-/** Lists the images of this machine. */
+/** Implements {@code timenet image ls}, which lists the local images. */
 @Command(name = "ls", description = "Lists the local images.")
 final class ImageList implements Callable<Integer> {
     private final Machine machine;

@@ -20,14 +20,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes the file of a network that joins a chain of others, and brings it up. */
+/** Implements {@code timenet join}, which writes a manifest for joining an existing chain and applies it. */
 @Command(
         name = "join",
         description =
                 "Joins an existing network by its join string: writes a manifest and applies "
                         + "it. Without --masternodes, runs one full node.")
 final class JoinNetwork implements Callable<Integer> {
-    /** Decides how a file is called that nobody named. */
+    /** The default network name, which also names the manifest file. */
     private static final String DEFAULT_NAME = "joined";
 
     private final Machine machine;
@@ -84,7 +84,7 @@ final class JoinNetwork implements Callable<Integer> {
     @Option(names = "--timeout", paramLabel = "TIME", description = "As for timenet up.")
     private Optional<String> timeout = Optional.empty();
 
-    /** The tiers of masternodes. */
+    /** The values of {@code --tier}. */
     enum Tier {
         FREE,
         BRONZE,

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Ends a masternode as a crash would. */
+/** Implements {@code timenet kill}, which kills a local masternode to simulate a crash. */
 @Command(
         name = "kill",
         description = "Kills a masternode to simulate a crash. It restarts automatically.")

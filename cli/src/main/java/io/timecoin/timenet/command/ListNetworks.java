@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists networks. */
+/** Implements {@code timenet ls}, which lists the networks on a platform. */
 @Command(name = "ls", description = "Lists the local networks, or those of a cluster.")
 final class ListNetworks implements Callable<Integer> {
     private final Machine machine;

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Puts a network under load. */
+/** Implements {@code timenet load}, which runs a payment load test. */
 @Command(
         name = "load",
         description =

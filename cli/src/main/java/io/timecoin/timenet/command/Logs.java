@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows the log of a masternode. */
+/** Implements {@code timenet logs}, which prints a masternode's log. */
 @Command(name = "logs", description = "Shows the log of a masternode.")
 final class Logs implements Callable<Integer> {
     private final Machine machine;

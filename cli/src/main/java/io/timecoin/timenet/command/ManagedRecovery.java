@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** A recovery of the masternodes of a TimeNetwork, whose spec records it. */
+/** A recovery target whose masternodes belong to a TimeNetwork. The spec records the recovery. */
 record ManagedRecovery(Machine machine, PlacedNetwork network, WaitLimit limit)
         implements RecoveryTarget {
 
@@ -46,7 +46,7 @@ record ManagedRecovery(Machine machine, PlacedNetwork network, WaitLimit limit)
         }
     }
 
-    /** Waits until the platform has seen it, because that completes an upgrade of the halted chain. */
+    /** Waits until the platform has observed the change, which completes an upgrade of the halted chain. */
     @Override
     public void accept(RecoveryId id, Map<NodeId, String> lost) throws IOException {
         change(new Documents().withAccepted(without(lost), id.toString()));
@@ -80,7 +80,7 @@ record ManagedRecovery(Machine machine, PlacedNetwork network, WaitLimit limit)
                                 .toList());
     }
 
-    /** Other owners may use the same names, so a name counts only where the key is gone, and with it the ID and the status line. */
+    /** Other owners may use the same names, so a name is matched only if the node's key and ID are gone. */
     private static boolean isAmong(
             String name, List<MemberStatus> members, Map<NodeId, String> lost) {
         return members.stream()

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Parameters;
 
-/** The file that says how a network is to be. */
+/** The {@code FILE} argument, which names a TimeNetwork manifest. */
 final class NetworkFile {
     @Parameters(
             arity = "0..1",
@@ -19,12 +19,11 @@ final class NetworkFile {
                     "A TimeNetwork manifest. Default for a network that does not exist yet: manifests/networks/testnet.yaml.")
     private Optional<Path> file = Optional.empty();
 
-    /** Whether a person named one. */
     boolean isGiven() {
         return file.isPresent();
     }
 
-    /** The one that was named, or the default. */
+    /** Returns the given path, or the default manifest. */
     Path path(Machine machine) {
         return file.orElseGet(() ->
                 machine.checkout()
@@ -33,9 +32,9 @@ final class NetworkFile {
     }
 
     /**
-     * What it says, checked.
+     * Reads and validates the manifest.
      *
-     * @param name the network's, if not that of the file
+     * @param name overrides the network name in the manifest
      */
     TimeNetwork read(Machine machine, Optional<String> name) {
         TimeNetwork applied = new Documents().read(path(machine), machine.terminal()::say);
@@ -43,7 +42,7 @@ final class NetworkFile {
         return withSizeConfirmed(applied);
     }
 
-    /** A whole file says how many masternodes are meant; it is patches that lose pools unseen (rollouts.md, Scaling). */
+    /** Confirms the size: only a patch, not a whole manifest, can drop pools unnoticed (rollouts.md, Scaling). */
     private static TimeNetwork withSizeConfirmed(TimeNetwork network) {
         String size = Integer.toString(Masternodes.of(network.getSpec()).size());
         network.setMetadata(

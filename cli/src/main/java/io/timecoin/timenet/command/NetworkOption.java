@@ -7,7 +7,7 @@ import io.timecoin.timenet.local.LocalNetwork;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Chooses a network. */
+/** The {@code --network} option, which selects a network by name. */
 final class NetworkOption {
     @Option(
             names = {"-n", "--network"},
@@ -19,12 +19,12 @@ final class NetworkOption {
         return name;
     }
 
-    /** The network of this machine that is meant; it exists. */
+    /** Returns the folder of the selected local network, which must exist. */
     NetworkFolder existing(Machine machine) {
         return machine.networks().existing(name);
     }
 
-    /** A masternode of the network of this machine that is meant. */
+    /** Returns the folder of a masternode in the selected local network. */
     NodeFolder node(Machine machine, String nodeName) {
         return new LocalNetwork(machine, existing(machine)).masternode(nodeName);
     }

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Waits until a network is what a command asked for, and turns what came of it into words and an exit code.
+ * Waits for a network to reach the requested state, and maps the outcome to a message and an exit code.
  *
- * @param told events from before the change, which are not shown
+ * @param told events from before the change, which are not printed
  */
 record NetworkWait(Machine machine, PlacedNetwork network, Goal goal, Set<String> told) {
     NetworkWait {
@@ -25,11 +25,11 @@ record NetworkWait(Machine machine, PlacedNetwork network, Goal goal, Set<String
     }
 
     /**
-     * Waits.
+     * Waits for the outcome.
      *
-     * @param success what to print when the network is there
-     * @return the exit code of success
-     * @throws CommandException if it failed, gave way to another change, or takes longer than the limit
+     * @param success prints the result once the state is reached
+     * @return the success exit code
+     * @throws CommandException if the change fails, is superseded or times out
      */
     int await(WaitLimit limit, Consumer<NetworkWait> success) throws InterruptedException {
         String goesOn = goesOn(network.arguments(), network.desired(), network.status());
@@ -56,9 +56,9 @@ record NetworkWait(Machine machine, PlacedNetwork network, Goal goal, Set<String
     }
 
     /**
-     * Tells who waits no longer what happens without them, and how to see and change it.
+     * Returns the notice that the change continues in the background, with the commands to watch or stop it.
      *
-     * @param arguments by which other commands mean this network
+     * @param arguments the options that select this network in other commands
      */
     static String goesOn(String arguments, TimeNetwork desired, TimeNetworkStatus status) {
         String image = desired.getSpec().image();
@@ -80,7 +80,7 @@ record NetworkWait(Machine machine, PlacedNetwork network, Goal goal, Set<String
         machine.terminal().print(network.hint());
     }
 
-    /** Prints how the network went from a status to what it is now. */
+    /** Prints a summary of the rollout since the given status, then the network overview. */
     void printChange(TimeNetworkStatus before) {
         TimeNetworkStatus now = network.status();
         machine.terminal()

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Works on the data of one masternode. */
+/** Implements {@code timenet node}, which runs a {@code time-node} data command on a local masternode. */
 @Command(
         name = "node",
         description = {

@@ -2,24 +2,24 @@ package io.timecoin.timenet.command;
 
 import java.time.Duration;
 
-/** What became of a change that a command waited for. */
+/** The result of waiting for a change to a network. */
 sealed interface Outcome {
-    /** The network is what it should be. */
+    /** The network has reached the requested state. */
     record Done() implements Outcome {}
 
     /**
-     * The spec holds it.
+     * The change is on hold, for example because the spec pauses it.
      *
-     * @param reason which field of it, in a sentence
+     * @param reason a sentence that explains the hold
      */
     record Held(String reason) implements Outcome {}
 
-    /** It failed; the reason names gate, masternode and measured against wanted. */
+    /** The change failed. For a gate, the reason names the masternode and the actual and expected values. */
     record Failed(String reason) implements Outcome {}
 
-    /** Somebody has asked for something else since; the network goes to this image. */
+    /** A later change replaced this one; the spec now names this image. */
     record Superseded(String image) implements Outcome {}
 
-    /** It takes longer than the caller waits. */
+    /** The timeout expired before the change completed. */
     record TimedOut(Duration after, String waitingFor) implements Outcome {}
 }

@@ -8,14 +8,14 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
-/** The address that this machine has on the way to others. */
+/** Finds the local IP address that this machine uses to reach a remote peer. */
 final class OwnAddress {
     private OwnAddress() {}
 
     /**
-     * The address, for the first of the others to which there is a way. Nothing is sent to them.
+     * Returns the source address of the route to the first routable peer. No packet is sent to it.
      *
-     * @param others host:port
+     * @param others peer addresses as host:port
      */
     static Optional<String> towards(List<String> others) {
         return others.stream().flatMap(other -> towards(other).stream()).findFirst();
@@ -29,7 +29,7 @@ final class OwnAddress {
         if (address.isUnresolved()) {
             return Optional.empty();
         }
-        // A socket of UDP is connected by choosing the way, without a packet.
+        // Connecting a UDP socket selects the route without sending a packet.
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(address);
             InetAddress own = socket.getLocalAddress();

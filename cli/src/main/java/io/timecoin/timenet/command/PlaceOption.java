@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Chooses where a command looks for networks. */
+/** The {@code --on} and {@code --namespace} options, which select the platform. */
 public final class PlaceOption {
-    /** The places that there are. */
+    /** The values of {@code --on}. */
     public enum Kind {
         LOCAL,
         KIND,
@@ -38,12 +38,11 @@ public final class PlaceOption {
             description = "The Kubernetes namespace. Default: that of the kubeconfig context.")
     private Optional<String> namespace = Optional.empty();
 
-    /** Which of the places was chosen. */
     public Kind kind() {
         return kind;
     }
 
-    /** What other commands are to be given so that they work in the same place. */
+    /** Returns the arguments that select the same platform in another command. */
     public List<String> arguments() {
         List<String> arguments =
                 new ArrayList<>(List.of("--on", kind.name().toLowerCase(Locale.ROOT)));
@@ -51,7 +50,7 @@ public final class PlaceOption {
         return arguments;
     }
 
-    /** The place with what is usual there. */
+    /** Opens the platform with default settings. */
     public Place open(Machine machine) {
         return open(
                 machine,
@@ -62,12 +61,12 @@ public final class PlaceOption {
     }
 
     /**
-     * The place.
+     * Opens the platform.
      *
-     * @param portBase first port of a new network on this machine
-     * @param advertised where others reach this machine
+     * @param portBase the first port of a new local network
+     * @param advertised this machine's public host name or address
      * @param zones whether a new kind cluster has a worker in each of three zones
-     * @param current the cluster of the kubeconfig, with what may be done there
+     * @param current the current kubeconfig cluster, with its installation options
      */
     Place open(
             Machine machine,

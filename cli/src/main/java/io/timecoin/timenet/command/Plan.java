@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Says what a change would do. */
+/** Implements {@code timenet plan}, which previews a change without applying it. */
 @Command(
         name = "plan",
         description =

@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A plan as people and programs read it. Text that does not apply is empty.
+ * The output of {@code timenet plan}, as text or JSON. Strings that do not apply are empty.
  *
- * @param changes whether anything would be different
- * @param refused every reason why the file is not taken; the rest is empty then
- * @param fields of the spec that change
- * @param from image that runs
- * @param duration about how long it takes, such as {@code 45s}
- * @param durationFrom {@code LastRollout}, or {@code Gates} where only the waits of the gates tell it
- * @param stopped masternodes that are put to sleep
- * @param held what has to be done first
- * @param permanent what cannot be taken back
+ * @param changes whether anything would change
+ * @param refused every reason why the manifest is rejected; the other fields are then empty
+ * @param fields the spec fields that change
+ * @param from the running image
+ * @param duration the estimated duration, such as {@code 45s}
+ * @param durationFrom the basis of the estimate: {@code LastRollout}, or {@code Gates} for the gates' wait times
+ * @param stopped masternodes that would hibernate
+ * @param held what must be done first
+ * @param permanent effects that cannot be rolled back
  */
 public record PlanReport(
         String network,
@@ -53,28 +53,27 @@ public record PlanReport(
                     .build();
 
     /**
-     * Masternodes that go together.
+     * Masternodes that restart together.
      *
-     * @param spare how many masternodes the quorum can spare when it begins
+     * @param spare the fault tolerance when the wave starts
      */
     public record Wave(int wave, List<String> masternodes, int spare) {}
 
     /**
-     * A masternode that joins, leaves or is removed.
+     * A scaling step, in which one masternode joins, leaves or is removed.
      *
-     * @param members how many the chain counts then
-     * @param spare how many of them the quorum can spare
+     * @param members the number of voters afterwards
+     * @param spare the fault tolerance afterwards
      */
     public record Step(String masternode, String step, int members, int spare) {}
 
-    /** The report on a file that is not taken. */
+    /** Creates the report for a rejected manifest. */
     public static PlanReport refused(List<String> reasons) {
         return new PlanReport(
                 "", false, reasons, false, List.of(), "", "", "", List.of(), List.of(), List.of(),
                 List.of(), List.of(), List.of(), "", "", List.of(), List.of(), List.of());
     }
 
-    /** The report on a change. */
     public static PlanReport of(ProposedChange change) {
         ChangePlan plan = change.plan();
         List<Wave> waves = new ArrayList<>();
@@ -116,7 +115,7 @@ public record PlanReport(
         return TimeSpan.ofSeconds(Math.max(1, estimate.time().toSeconds()));
     }
 
-    /** One JSON object, on several lines. */
+    /** Returns the report as pretty-printed JSON. */
     public String json() {
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this);
@@ -125,7 +124,7 @@ public record PlanReport(
         }
     }
 
-    /** For people. */
+    /** Returns the report as human-readable lines. */
     public List<String> lines() {
         if (!refused.isEmpty()) {
             List<String> lines =

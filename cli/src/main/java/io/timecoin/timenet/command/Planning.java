@@ -9,12 +9,12 @@ import io.timecoin.timenet.place.PlacedNetwork;
 import io.timecoin.timenet.place.ProposedChange;
 import java.util.Optional;
 
-/** Shows what {@code timenet up} would do. */
+/** Computes and prints the plan for {@code timenet plan} and {@code timenet up --dry-run}. */
 record Planning(Machine machine, Format format) {
-    /** As tools that plan have it: the exit code of a plan with changes. */
+    /** The exit code of a plan with changes, following the convention of other planning tools. */
     static final int CHANGES = 2;
 
-    /** Shows the plan and gives its exit code. */
+    /** Prints the plan and returns the exit code. */
     int show(Place place, NetworkFile file, Optional<String> name) {
         ProposedChange change;
         try {
@@ -23,7 +23,7 @@ record Planning(Machine machine, Format format) {
             return refuse(refusal);
         }
         print(PlanReport.of(change));
-        // Scripts take CHANGES for a success and read the plan.
+        // Scripts treat CHANGES as success and read the plan.
         if (machine.terminal().outFailed()) {
             return ExitCode.OUTPUT_LOST.number();
         }
@@ -44,7 +44,7 @@ record Planning(Machine machine, Format format) {
                         place.propose(file.read(machine, name), file.path(machine).toString()));
     }
 
-    /** Bad input has a code of its own here, for 2 means changes. */
+    /** Maps invalid input to exit code 1, because 2 means that there are changes. */
     private int refuse(CommandException refusal) {
         print(PlanReport.refused(refusal.reasons()));
         return refusal.exitCode() == ExitCode.BAD_INPUT

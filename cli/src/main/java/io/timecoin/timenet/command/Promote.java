@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Continues a rollout that holds at its canaries. */
+/** Implements {@code timenet promote}, which continues a rollout that is held after its canaries. */
 @Command(
         name = "promote",
         description = "Continues a rollout that holds at its canaries, and waits for its end.")

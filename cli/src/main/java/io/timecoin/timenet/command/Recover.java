@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Continues a chain whose quorum is lost for good. */
+/** Implements {@code timenet recover}, which continues a chain that has permanently lost its quorum. */
 @Command(
         name = "recover",
         description =

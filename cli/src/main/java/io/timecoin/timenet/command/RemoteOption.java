@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Chooses a network by its RPC address, and a key that has coins on it. */
+/** The options that select a network by RPC URL, and a funded key on it. */
 final class RemoteOption {
     @Option(
             names = "--rpc-url",
@@ -35,9 +35,9 @@ final class RemoteOption {
     private Optional<Path> key = Optional.empty();
 
     /**
-     * The funds that the options name, if any is given.
+     * Returns the funds that the options select, or empty if none is given.
      *
-     * @throws CommandException if they are incomplete or a file cannot be used
+     * @throws CommandException if the options are incomplete or a file is unusable
      */
     Optional<Funds> funds() {
         if (url.isEmpty() && token.isEmpty() && key.isEmpty()) {
@@ -50,7 +50,7 @@ final class RemoteOption {
         return Optional.of(new RemoteFunds(access(url.get(), token), parse(key.get())));
     }
 
-    /** @throws CommandException if the URL is not one of HTTP, or the file is missing */
+    /** Returns access to a node. Fails if the URL is not HTTP(S) or the token file is missing. */
     static NodeAccess access(URI uri, Optional<Path> token) {
         if (uri.getHost() == null
                 || !("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {

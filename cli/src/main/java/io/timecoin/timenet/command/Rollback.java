@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Takes the last change of the image back. */
+/** Implements {@code timenet rollback}, which returns a network to its previous image. */
 @Command(
         name = "rollback",
         description =

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tells where a network shows itself to a browser. */
+/** Implements {@code timenet console}, which prints the web console's URL and forwards or serves it if needed. */
 @Command(
         name = "console",
         description =

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Lets a stopped masternode run again. */
+/** Implements {@code timenet start}, which starts a stopped local masternode. */
 @Command(name = "start", description = "Starts a stopped masternode.")
 final class Start implements Callable<Integer> {
     private final Machine machine;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows how a network is. */
+/** Implements {@code timenet status}, which prints or watches a network's status. */
 @Command(name = "status", description = "Shows a network's status and any unhealthy conditions.")
 final class Status implements Callable<Integer> {
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
@@ -57,7 +57,7 @@ final class Status implements Callable<Integer> {
         }
     }
 
-    /** Ends with the command, by Ctrl-C, or when the network is gone. */
+    /** Redraws the screen until the command is interrupted or the network is deleted. */
     private void watch(PlacedNetwork shown) throws InterruptedException {
         try (Screen screen = new Screen(machine.terminal())) {
             while (true) {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Takes a masternode down and keeps it down. */
+/** Implements {@code timenet stop}, which stops a local masternode and keeps it down. */
 @Command(
         name = "stop",
         description = "Stops a masternode and keeps it down, to simulate a failed host.")

@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The background process itself; {@code timenet up} starts it. */
+/** The hidden command that runs a network's supervisor; {@code timenet up} starts it in the background. */
 @Command(name = "supervise", hidden = true, description = "Supervises a network.")
 final class Supervise implements Callable<Integer> {
     private final Machine machine;

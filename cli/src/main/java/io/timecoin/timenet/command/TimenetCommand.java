@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The command that holds all others. */
+/** The root {@code timenet} command, which assembles all subcommands. */
 @Command(
         name = "timenet",
         mixinStandardHelpOptions = true,
@@ -29,7 +29,7 @@ import picocli.CommandLine.Command;
             CheckedOutput.EXIT_CODE_HELP,
         })
 public final class TimenetCommand {
-    /** Of the help of this command alone, so it is set when all others are there. */
+    /** Set after the subcommands are added, so that they do not inherit it. */
     private static final String[] FOOTER = {
         "",
         "timenet test [--all | --changed [COMMIT] | MODULE] builds and tests a checkout.",
@@ -42,9 +42,9 @@ public final class TimenetCommand {
     private TimenetCommand() {}
 
     /**
-     * The whole command line, working with this machine.
+     * Builds the complete command tree.
      *
-     * @param others commands that are not of this package
+     * @param others additional subcommands from other modules
      */
     public static CommandLine commandLine(Machine machine, CommandLine... others) {
         CommandLine program = commands(machine).commandLine(List.of());
@@ -52,7 +52,7 @@ public final class TimenetCommand {
         return configure(program, machine);
     }
 
-    /** As much of the command line as these arguments need. */
+    /** Builds only the part of the command tree that these arguments need. */
     public static CommandLine commandLine(Machine machine, List<String> arguments) {
         return configure(commands(machine).commandLine(arguments), machine);
     }

@@ -5,7 +5,7 @@ import io.timecoin.crds.v1alpha1.TimeSpan;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How long a command waits. */
+/** The {@code --timeout} option, which limits how long a command waits. */
 final class TimeoutOption {
     @Option(
             names = "--timeout",

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Brings a network up, or to what its file says now. */
+/** Implements {@code timenet up}, which creates, updates or resumes a network. */
 @Command(
         name = "up",
         description =
@@ -131,7 +131,7 @@ final class Up implements Callable<Integer> {
         return exitCode;
     }
 
-    /** With JSON, standard output holds nothing else. */
+    /** With JSON output, progress goes to standard error. */
     private Machine progress() {
         PrintStream err = machine.terminal().err();
         return switch (format) {

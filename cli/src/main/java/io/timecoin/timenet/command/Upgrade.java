@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Brings the masternodes of a network to another image, wave by wave. */
+/** Implements {@code timenet upgrade}, which rolls out another image in waves. */
 @Command(
         name = "upgrade",
         description = "Upgrades a network's masternodes to another image in gated waves.")

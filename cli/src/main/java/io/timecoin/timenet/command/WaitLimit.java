@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How long a command waits for a rollout or for scaling.
+ * The timeout for a command that waits for a rollout or for scaling.
  *
- * @param isFixed whether the user chose the time; otherwise the command also waits for the rollout's own deadlines, which
- *     lie further ahead with long block intervals or a genesis in the future, for its soak, and for each step of scaling
+ * @param isFixed whether the user set it; otherwise it extends to each scaling step, the soak and the rollout's own
+ *     deadlines, which are later with long block intervals or a genesis in the future
  */
 record WaitLimit(Duration time, boolean isFixed) {
 
@@ -22,10 +22,10 @@ record WaitLimit(Duration time, boolean isFixed) {
     /** Time for the platform to notice that a deadline has passed, and to set the next one. */
     private static final Duration AFTER_DEADLINE = Duration.ofMinutes(1);
 
-    /** A step of scaling takes up to four blocks, of ten minutes by default. */
+    /** A scaling step takes up to four blocks, of ten minutes each by default. */
     private static final Duration SCALING_STEP = Duration.ofHours(1);
 
-    /** When to give up, given when it would have been before this status was seen. */
+    /** Returns the deadline, extended from {@code before} if this status calls for it. */
     Instant end(Instant before, TimeNetworkStatus status) {
         Optional<Instant> rollout =
                 Optional.ofNullable(status.rollout())

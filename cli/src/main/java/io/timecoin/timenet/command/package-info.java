@@ -1,4 +1,4 @@
-/** The commands of timenet, one small class each. */
+/** The root {@code timenet} command, its error handling, and the subcommands that manage a whole network. */
 @NullMarked
 package io.timecoin.timenet.command;
 

@@ -1,11 +1,11 @@
 package io.timecoin.timenet.container;
 
-/** What an image stands on. */
+/** The base of a container image. */
 sealed interface Base {
-    /** The launcher of its Java. */
+    /** Returns the {@code java} executable in the image. */
     String java();
 
-    /** Nothing: the image brings its own Java, and the C libraries of this machine. */
+    /** No base image: the image bundles its own Java runtime and this machine's C libraries. */
     record Scratch(JavaRuntime runtime) implements Base {
         @Override
         public String java() {
@@ -14,9 +14,9 @@ sealed interface Base {
     }
 
     /**
-     * An image with a Java in its {@code PATH}.
+     * A base image with {@code java} on its {@code PATH}.
      *
-     * @param name as a registry knows it
+     * @param name the image reference
      */
     record Jre(String name) implements Base {
         @Override

@@ -19,20 +19,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Makes container images of a checkout's node and operator.
+ * Builds the node, operator and testnet container images from a checkout.
  *
- * @param checkout as built by Maven
- * @param work folder that keeps what many images share
- * @param say tells a person what takes long
+ * @param checkout a checkout that Maven has built
+ * @param work the folder for runtimes, layers and caches that images share
+ * @param say prints progress messages
  */
 public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<String> say) {
-    /** What images of the operator are called in {@code manifests/operator}. */
+    /** The operator's image name, as used in {@code manifests/operator}. */
     public static final String OPERATOR = "time-operator";
 
-    /** What pushed images stand on unless told otherwise. */
+    /** The default base image for pushed images. */
     public static final String JAVA = "eclipse-temurin:25-jre";
 
-    /** From the checkout of a machine. */
+    /** Creates a builder for the context's checkout. */
     public static ContainerBuild on(Machine machine) {
         return new ContainerBuild(
                 machine.requireCheckout(),
@@ -41,17 +41,17 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                 machine.terminal()::say);
     }
 
-    /** Whether a name is that of a whole test network in one container. */
+    /** Whether the reference names the single-container testnet image. */
     public static boolean isTestnet(ImageReference name) {
         return name.name().endsWith(TestnetLayout.REPOSITORY);
     }
 
-    /** Whether a name is that of an operator. */
+    /** Whether the reference names the operator image. */
     public static boolean isOperator(ImageReference name) {
         return name.name().endsWith(OPERATOR);
     }
 
-    /** The checkout's build of the program in an image. */
+    /** Returns the checkout's build of the program that this image contains. */
     public Build buildOf(ImageReference name) {
         if (!isOperator(name)) {
             return Distribution.ofCheckout(checkout).build();
@@ -61,10 +61,10 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     }
 
     /**
-     * Writes an image as an archive. On Linux it stands on nothing and brings this machine's Java and C libraries.
+     * Writes an image archive. On Linux it is built from scratch, with this machine's Java and C libraries.
      *
-     * @param settings baked into it
-     * @param base an image with a Java, on which it stands where this machine has no parts for Linux
+     * @param settings environment variables to bake in
+     * @param base the Java base image to use if this machine does not run Linux
      */
     public void archive(ImageReference name, Map<String, String> settings, String base, Path file)
             throws IOException {
@@ -92,9 +92,9 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     }
 
     /**
-     * Pushes an image to the registry that its name begins with.
+     * Pushes an image to the registry in its name.
      *
-     * @param base an image with a Java, on which it stands
+     * @param base the Java base image
      */
     public void push(ImageReference name, Map<String, String> settings, String base)
             throws IOException {
@@ -102,17 +102,17 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                 .push(untrained(name, settings, Processor.here()), name);
     }
 
-    /** Pulls the base image of a release for one processor, so that a missing one fails before other work begins. */
+    /** Pulls a release's base image for one architecture, so that a missing one fails early. */
     public void pullBase(String base, Processor processor) throws IOException {
         writer(new Base.Jre(base), processor).pullBase();
     }
 
     /**
-     * Writes the image of a release for one processor: the same for the same sources, and so without a trained cache.
+     * Builds a release image for one architecture. It is reproducible, and therefore has no AOT cache.
      *
-     * @param index names all of them; the image has its version
-     * @param base an image with a Java for it
-     * @param archive where it goes; it is pushed where there is none
+     * @param index the multi-architecture index, which provides the name and version
+     * @param base the Java base image
+     * @param archive the file to write; if empty, the image is pushed
      */
     public void release(ImageIndex index, Processor processor, String base, Optional<Path> archive)
             throws IOException {
@@ -125,7 +125,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
         }
     }
 
-    /** For a base with a Java: a cache holds only for the Java that trained it, and that of the base is not here. */
+    /** Omits the AOT cache: it is valid only for the JVM that trained it, and the base image's cannot run here. */
     private ContainerImage untrained(
             ImageReference name, Map<String, String> settings, Processor processor)
             throws IOException {

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Java program as a container image, without the Java that it runs on ({@link Base}).
+ * Describes the container image of a Java program, excluding its Java runtime ({@link Base}).
  *
- * @param commit of the sources
- * @param environment variables that the program sees
+ * @param commit the source commit
+ * @param environment the program's environment variables
  * @param javaArguments flags, class path and main class
- * @param arguments what the program gets unless a container gives others
- * @param ports on which it listens
- * @param data the folder for its data, where it has some
- * @param nativeLibraries on this machine; the image brings what they need
- * @param healthCheck arguments of a Java that exits with 0 while the container is healthy; empty for none
+ * @param arguments the default program arguments
+ * @param ports the ports to expose
+ * @param data the data volume, if any
+ * @param nativeLibraries paths on this machine; the image includes their dependencies
+ * @param healthCheck JVM arguments of a probe that exits with 0 while the container is healthy; empty for none
  */
 record ContainerImage(
         ImageReference name,
@@ -31,10 +31,10 @@ record ContainerImage(
         List<Path> nativeLibraries,
         List<FileEntriesLayer> layers,
         List<String> healthCheck) {
-    /** Where the program lies. */
+    /** The program's directory in the image. */
     static final Path FOLDER = Path.of("/app");
 
-    /** User and group of the program: without rights, and the same that the operator asks for. */
+    /** The unprivileged user and group of the program, matching the operator's security context. */
     static final String USER = "65532:65532";
 
     ContainerImage {

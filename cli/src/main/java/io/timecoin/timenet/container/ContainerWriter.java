@@ -43,14 +43,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 
 /**
- * Writes container images, without a container daemon.
+ * Writes container images with Jib, without a container daemon.
  *
- * @param base what they stand on
- * @param processor that they are for
- * @param cache folder of layers written before
+ * @param processor the target architecture
+ * @param cache the layer cache folder
  */
 record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) {
-    /** An archive is for whoever loads it. */
+    /** Archives are world-readable, because another user may load them. */
     private static final Set<PosixFilePermission> READABLE =
             PosixFilePermissions.fromString("rw-r--r--");
 
@@ -59,7 +58,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
 
     static {
         ignoreUnknownManifestFields();
-        // Layers are hashed and sent over TLS, which Java's own cryptography does slowly under C1.
+        // The JDK's own cryptography is slow under C1, and layers are hashed and sent over TLS.
         AmazonCorrettoCryptoProvider.install();
     }
 
@@ -78,7 +77,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
         }
     }
 
-    /** Writes an image as an archive for {@code docker load} and its like; the file is there as a whole or not at all. */
+    /** Atomically writes an image archive for {@code docker load} and similar tools. */
     void archive(ContainerImage image, Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Files.createDirectories(folder);
@@ -96,9 +95,9 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
     }
 
     /**
-     * Pushes an image under a name to the registry that the name begins with; credentials are those that Docker keeps. As
-     * with Docker, a registry on this machine may speak plain HTTP or have a certificate that nobody vouches for; here its
-     * base must come from this machine as well, or the base could be forged on its way.
+     * Pushes an image to the registry in the given name, using Docker's credentials. As with Docker, a loopback
+     * registry may use plain HTTP or an untrusted certificate, but only if the base image is local too: a remote one
+     * could otherwise be tampered with in transit.
      */
     void push(ContainerImage image, io.timecoin.crds.v1alpha1.ImageReference under)
             throws IOException {
@@ -120,7 +119,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
 
     private void pull(ImageReference name) throws IOException {
         Optional<String> unreachable = Registries.unreachable(name);
-        // Only an image that is named by its digest is taken from the cache without its registry.
+        // Only an image pinned by digest can be taken from the cache without its registry.
         if (unreachable.isPresent() && name.getDigest().isEmpty()) {
             throw CommandException.failed(notPulled(name, unreachable.get()));
         }
@@ -181,7 +180,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
         return image;
     }
 
-    /** Where Docker looks for the credentials of a registry, in order. */
+    /** Returns the credential sources for a registry, in Docker's order. */
     static List<CredentialRetriever> credentials(ImageReference name) {
         CredentialRetrieverFactory known = CredentialRetrieverFactory.forImage(name, _ -> {});
         String folder = System.getenv().getOrDefault("DOCKER_CONFIG", "");
@@ -250,8 +249,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
         layers.add(SystemFiles.writable(folder.resolve("empty"), image.data().stream().toList()));
         NativeCode nativeCode = new NativeCode(processor, folder.resolve("jars"));
         for (FileEntriesLayer layer : image.layers()) {
-            // An image from scratch is made of this machine's own parts, and its trained cache
-            // holds for unchanged jars only.
+            // A scratch image targets this machine, and its AOT cache requires unmodified jars.
             layers.add(base instanceof Base.Scratch ? layer : Layers.shippable(layer, nativeCode));
         }
         image.data().ifPresent(data -> builder.addVolume(AbsoluteUnixPath.fromPath(data)));
@@ -267,7 +265,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
                 .setCreationTime(now);
     }
 
-    /** With a locale in which Java finds files whose names go beyond ASCII. */
+    /** Adds a UTF-8 locale, so that Java can open files with non-ASCII names. */
     private static Map<String, String> environment(ContainerImage image) {
         Map<String, String> environment = new TreeMap<>(Map.of("LC_ALL", "C.UTF-8"));
         environment.putAll(image.environment());
@@ -280,7 +278,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
         return entrypoint;
     }
 
-    /** By the OCI image specification. */
+    /** Returns the labels that the OCI image specification defines. */
     private static Map<String, String> labels(ContainerImage image, Instant created) {
         return Map.of(
                 "org.opencontainers.image.title", image.title(),

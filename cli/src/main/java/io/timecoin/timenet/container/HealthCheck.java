@@ -34,10 +34,10 @@ final class HealthCheck {
     private HealthCheck() {}
 
     /**
-     * A builder of the same image with a health check.
+     * Returns a builder for the same image with a health check.
      *
-     * @param archive the image as Jib wrote it; a copy is written beside it
-     * @param arguments with which that Java exits with 0 while the container is healthy
+     * @param archive the image that Jib wrote; a patched copy is written next to it
+     * @param arguments JVM arguments of a probe that exits with 0 while the container is healthy
      */
     static JibContainerBuilder addedTo(Path archive, String java, List<String> arguments)
             throws IOException {

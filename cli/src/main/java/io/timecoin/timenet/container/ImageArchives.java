@@ -14,12 +14,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** Archives of container images: those built on this machine are kept, one for each name and tag. */
+/** Builds and caches container image archives on this machine, one per name and tag. */
 public record ImageArchives(Machine machine) {
-    /** What an archive was made from; kept beside it. */
+    /** The inputs of an archive, stored next to it. */
     record Origin(Build build, Map<String, String> settings) {}
 
-    /** The archive of an image. It is built from the checkout if it is missing, or has the checkout's version but another build. */
+    /** Returns an image's archive, building it if it is missing or has the checkout's version but a different build. */
     public Path require(ImageReference image) {
         Path archive = place(image);
         if (Files.exists(archive)) {
@@ -35,7 +35,7 @@ public record ImageArchives(Machine machine) {
         return build(image, Map.of());
     }
 
-    /** The build in the archive of an image; archives of 1.0.0 record none. */
+    /** Returns the build in an image's archive; archives from 1.0.0 record none. */
     public Optional<Build> buildIn(ImageReference image) {
         return origin(image).map(Origin::build);
     }
@@ -54,7 +54,7 @@ public record ImageArchives(Machine machine) {
         return Path.of(place(image) + ".json");
     }
 
-    /** Builds the archive of an image, in place of one of the same name and tag. */
+    /** Builds an image's archive, replacing any with the same name and tag. */
     public Path build(ImageReference image, Map<String, String> settings) {
         return build(image, settings, ContainerBuild.JAVA);
     }
@@ -77,7 +77,7 @@ public record ImageArchives(Machine machine) {
         return archive;
     }
 
-    /** A slash of a name is a plus sign in the file's; no name holds one. */
+    /** Replaces slashes in the name with plus signs, which image names cannot contain. */
     private Path place(ImageReference image) {
         return machine.directories()
                 .images()

@@ -20,17 +20,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One name for the images of several processors: whoever pulls it gets the one that fits.
+ * A multi-architecture image index (manifest list), from which clients pull the image for their CPU.
  *
- * @param name of all
- * @param processors as images name them
+ * @param processors architecture names, such as {@code amd64}
  */
 public record ImageIndex(ImageReference name, List<String> processors) {
     public ImageIndex {
         processors = List.copyOf(processors);
     }
 
-    /** The name of the image for one processor. */
+    /** Returns the image reference for one architecture. */
     public ImageReference imageFor(String processor) {
         return new ImageReference(name.name(), name.tag() + "-" + processor);
     }
@@ -55,7 +54,7 @@ public record ImageIndex(ImageReference name, List<String> processors) {
         }
     }
 
-    /** Pushes the index, once the images are in the same registry. */
+    /** Pushes the index. Its images must already be in the same registry. */
     public void push() throws IOException {
         var index = ContainerWriter.jibName(name.toString());
         var http = new FailoverHttpClient(ContainerWriter.isOnThisMachine(index), false, _ -> {});

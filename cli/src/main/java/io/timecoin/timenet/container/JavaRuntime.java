@@ -17,16 +17,17 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 
 /**
- * The Java of an image: the modules that its program needs, linked from the JDK that this runs on.
+ * The Java runtime of a container image, linked from the running JDK with only the required modules.
  *
- * @param home its folder
- * @param work folder for what is made with it
+ * @param work the folder for the caches that this runtime trains
  */
 public record JavaRuntime(Path home, Path work) {
-    /** Where it lies in an image. */
+    /** The runtime's directory in the image. */
     static final Path IN_IMAGE = Path.of("/opt/java");
 
-    /** What node, operator and the command line load. Quarkus reads jars as file systems; a socket's keep-alive is set by jdk.net. */
+    /**
+     * Modules for the node, operator and CLI. Quarkus reads jars through jdk.zipfs; socket keep-alive needs jdk.net.
+     */
     private static final String MODULES =
             String.join(
                     ",",
@@ -43,7 +44,7 @@ public record JavaRuntime(Path home, Path work) {
                     "jdk.unsupported",
                     "jdk.zipfs");
 
-    /** Holds the classes of the JDK that this runs on. */
+    /** The module image of the running JDK. */
     private static final Path MODULES_FILE =
             Path.of(System.getProperty("java.home"), "lib", "modules");
 
@@ -57,17 +58,16 @@ public record JavaRuntime(Path home, Path work) {
 
     private static final Path SECURITY = Path.of("conf", "security", "java.security");
 
-    /** A line that lists a security provider of another module than java.base; they come last in a JDK. */
+    /** Matches the security providers outside java.base, which a JDK lists last. */
     private static final Pattern OTHER_PROVIDER =
             Pattern.compile(
                     "security\\.provider\\.\\d+=(?!(SUN|SunRsaSign|SunEC|SunJSSE|SunJCE)$).*");
 
     /**
-     * The runtime in a folder of runtimes, linked if it is not there yet. The Java of a package links none: it is such a
-     * runtime itself.
+     * Returns the runtime in a folder, linking it if it is missing. A packaged Java has no jlink and is used as is.
      *
-     * @param say tells a person what takes so long
-     * @throws CommandException if this JDK links none, which is told with its reason
+     * @param say prints progress messages
+     * @throws CommandException if jlink fails
      */
     public static JavaRuntime linkedIn(Path folder, Consumer<String> say) throws IOException {
         Optional<ToolProvider> jlink = ToolProvider.findFirst("jlink");
@@ -89,7 +89,7 @@ public record JavaRuntime(Path home, Path work) {
         return new JavaRuntime(home, folder);
     }
 
-    /** Another JDK or other modules make another runtime. */
+    /** Identifies a runtime by its JDK and jlink options. */
     private static String fingerprint() throws IOException {
         List<String> recipe = new ArrayList<>(RECIPE);
         recipe.add(OTHER_PROVIDER.pattern());
@@ -114,19 +114,19 @@ public record JavaRuntime(Path home, Path work) {
     }
 
     /**
-     * The security settings of a JDK without the providers of modules that are left out. Java looks for those in every jar,
-     * and so loads what it finds there: a tenth of the work of the operator's start.
+     * Removes the providers of omitted modules from the security settings. Java would search every jar for them and
+     * load what it finds, which costs a tenth of the operator's startup.
      */
     static List<String> withoutOtherProviders(List<String> settings) {
         return settings.stream().filter(line -> !OTHER_PROVIDER.matcher(line).matches()).toList();
     }
 
-    /** The launcher on this machine. */
+    /** Returns the {@code java} executable on this machine. */
     Path java() {
         return home.resolve("bin/java");
     }
 
-    /** Where caches are kept that it has trained: they hold for no other. */
+    /** Returns the folder of this runtime's AOT caches, which are valid for no other runtime. */
     Path caches() {
         return work.resolve(home.getFileName() + "-caches");
     }

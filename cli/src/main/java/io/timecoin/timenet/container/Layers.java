@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Layers of an image: files that change together. Each keeps its time, to the second, and its permissions: a trained
- * cache holds for jars of that time only.
+ * Creates image layers. Files keep their permissions and their modification time, to the second, because an AOT cache
+ * is valid only for jars with the same timestamps.
  */
 final class Layers {
-    /** Root owns what is only read. */
+    /** The owner of read-only files. */
     private static final String ROOT = "0:0";
 
     private Layers() {}
 
-    /** Files under the paths that they have on this machine. */
+    /** Creates a layer in which files keep their paths from this machine. */
     static FileEntriesLayer inPlace(String name, Collection<Path> files) throws IOException {
         FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(name);
         for (Path file : files) {
@@ -31,7 +31,7 @@ final class Layers {
         return layer.build();
     }
 
-    /** All files and folders under a folder. */
+    /** Creates a layer from a directory tree. */
     static FileEntriesLayer tree(String name, Path folder, Path inImage) throws IOException {
         FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(name);
         try (Stream<Path> entries = Files.walk(folder)) {
@@ -43,7 +43,7 @@ final class Layers {
         return layer.build();
     }
 
-    /** Files in one folder of the image. */
+    /** Creates a layer with the files in one directory of the image. */
     static FileEntriesLayer files(String name, List<Path> files, Path inImage) throws IOException {
         FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(name);
         for (Path file : files) {
@@ -67,7 +67,7 @@ final class Layers {
         return shipped.build();
     }
 
-    /** An empty folder that the program may write. */
+    /** Creates an entry for an empty directory that the program can write to. */
     static FileEntry writable(Path emptyFolder, Path inImage) throws IOException {
         return entry(emptyFolder, inImage, ContainerImage.USER);
     }

@@ -10,22 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A masternode as a container image. */
+/** Assembles the masternode container image. */
 final class NodeImage {
     private static final Path LIBRARIES = ContainerImage.FOLDER.resolve("lib");
     private static final Path NATIVES = ContainerImage.FOLDER.resolve("native");
 
-    /** Where a node keeps its chain unless told otherwise, and where the operator mounts a volume. */
+    /** The node's default data directory, where the operator mounts a volume. */
     private static final Path DATA = Path.of("/var/lib/time");
 
-    /** P2P and RPC, of Mainnet and Testnet (run-locally.md). */
+    /** The P2P and RPC ports of Mainnet and Testnet (run-locally.md). */
     private static final List<Integer> PORTS = List.of(24_000, 24_001, 24_100, 24_101);
 
     private static final List<String> RUN = List.of("run", "--config", "/etc/time/node.yaml");
 
     private NodeImage() {}
 
-    /** The container image of a built and, where it has a cache, trained node. */
+    /** Converts a local node image, including its AOT cache if it has one. */
     static ContainerImage of(ImageReference name, Image image) throws IOException {
         return new ContainerImage(
                 name,
@@ -40,7 +40,7 @@ final class NodeImage {
                 layers(image));
     }
 
-    /** What changes least comes first. */
+    /** Orders the layers from least to most frequently changed. */
     private static List<FileEntriesLayer> layers(Image image) throws IOException {
         List<FileEntriesLayer> layers = new ArrayList<>();
         layers.add(Layers.files("native libraries", image.nativeLibraries(), NATIVES));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The operator as a container image. */
+/** Assembles the operator container image. */
 final class OperatorImage {
     /** Health and metrics. */
     private static final List<Integer> PORTS = List.of(8080);
@@ -22,9 +22,9 @@ final class OperatorImage {
     private OperatorImage() {}
 
     /**
-     * The container image of a checkout's operator.
+     * Describes the container image of a checkout's operator.
      *
-     * @param cache that was trained with it, where there is one
+     * @param cache its AOT cache, if any
      */
     static ContainerImage of(
             ImageReference name,
@@ -50,7 +50,7 @@ final class OperatorImage {
                 layers(program, cache));
     }
 
-    /** What changes least comes first. */
+    /** Orders the layers from least to most frequently changed. */
     private static List<FileEntriesLayer> layers(OperatorProgram program, Optional<Path> cache)
             throws IOException {
         List<FileEntriesLayer> layers = new ArrayList<>();

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The operator as Maven built it in a checkout.
+ * The operator's Maven build output in a checkout.
  *
- * @param folder holds the jar that starts it and, in {@code lib}, those that its manifest names
- * @param libraries what it needs
- * @param natives the folder with native libraries for the platform that it will run on
- * @param jvmFlags flags that its Java needs
+ * @param folder contains the runner jar and, in {@code lib}, the jars that its manifest lists
+ * @param libraries its dependencies
+ * @param natives the folder of native libraries for the target platform
+ * @param jvmFlags the required JVM flags
  */
 record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<String> jvmFlags) {
     private static final String RUNNER = "time-operator-runner.jar";
@@ -28,7 +28,7 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
     }
 
     /**
-     * The operator of a checkout.
+     * Locates the operator in a checkout.
      *
      * @throws CommandException if it has not been built
      */
@@ -48,7 +48,7 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
                 JvmOptions.read(module.resolve("src/main/image/jvm.options")));
     }
 
-    /** The jar that starts it. */
+    /** Returns the executable jar. */
     Path runner() {
         return folder.resolve(RUNNER);
     }
@@ -58,12 +58,12 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
         return natives.resolve(NativeCode.CRYPTO_LIBRARY);
     }
 
-    /** The folder of the libraries where the runner lies in this one. */
+    /** Returns the library folder for a runner jar in the given folder. */
     static Path librariesIn(Path folder) {
         return folder.resolve(LIB);
     }
 
-    /** All files that a trained cache holds for. */
+    /** Returns all jars that an AOT cache depends on. */
     List<Path> jars() {
         List<Path> jars = new ArrayList<>(List.of(runner()));
         jars.addAll(libraries);
@@ -71,10 +71,10 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
     }
 
     /**
-     * What a Java needs to run it.
+     * Returns the JVM arguments that run the operator.
      *
-     * @param place the folder in which it lies when it runs
-     * @param more flags besides those that it always has
+     * @param place the operator's folder at run time
+     * @param more additional JVM flags
      */
     List<String> javaArguments(Path place, List<String> more) {
         List<String> arguments = new ArrayList<>(jvmFlags);

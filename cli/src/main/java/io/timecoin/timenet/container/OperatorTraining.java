@@ -20,19 +20,19 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Trains the operator's start against an API server that knows nothing: classes, informers, leader election and HTTP
- * are then in the cache that the JVM writes at its end.
+ * Trains the operator's AOT cache by starting it against an empty stub API server. The cache, which the JVM writes on
+ * exit, then covers informers, leader election and HTTP.
  *
- * @param say tells a person what takes so long, and why there is no cache
+ * @param say prints progress, and the reason if training fails
  */
 record OperatorTraining(JavaRuntime runtime, Clock clock, Consumer<String> say) {
-    /** A start takes seconds; on a machine that is busy with all else, minutes. */
+    /** Startup takes seconds, or minutes on a heavily loaded machine. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
 
-    /** The JVM writes the cache when it ends: seconds of work too. */
+    /** Writing the cache on JVM exit also takes seconds. */
     private static final Duration WRITE_LIMIT = Duration.ofMinutes(5);
 
-    /** The cache of an operator, trained once for the same jars, Java and flags; empty if that fails. */
+    /** Returns the AOT cache, trained once per set of jars, JVM and flags; empty if training fails. */
     Optional<Path> cacheOf(OperatorProgram program) throws IOException {
         Path folder = runtime.work().resolve(runtime.home().getFileName() + "-operator");
         Path kept =
@@ -92,8 +92,8 @@ record OperatorTraining(JavaRuntime runtime, Clock clock, Consumer<String> say) 
     }
 
     /**
-     * Asks as the kubelet and Prometheus do, so that the answers are learnt too. It listens once all is started; that
-     * its watches are fed by nobody is no matter.
+     * Probes like the kubelet and Prometheus, so that those code paths are trained too. The operator listens only once
+     * it has fully started; it does not need any watch events.
      */
     private static boolean isStarted(NodeClient client, URI operator) {
         try {

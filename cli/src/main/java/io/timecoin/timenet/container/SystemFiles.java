@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** What an image from scratch has of a system: C libraries, who its user is, how names are looked up, folders to write. */
+/** Creates the system layers of a scratch image: C libraries, users, name resolution and writable directories. */
 final class SystemFiles {
     private static final Path TMP = Path.of("/tmp");
 
-    /** So that equal content is an equal layer. */
+    /** A fixed timestamp keeps the layer reproducible. */
     private static final FileTime TIME = FileTime.from(Instant.EPOCH.plusSeconds(1));
 
     private SystemFiles() {}
 
-    /** The C libraries that these programs and the runtime load. */
+    /** Creates the layer of C libraries that the runtime and these native libraries load. */
     static FileEntriesLayer libraries(JavaRuntime runtime, Collection<Path> nativeLibraries)
             throws IOException {
         List<Path> binaries = new ArrayList<>(nativeLibraries);
@@ -28,7 +28,7 @@ final class SystemFiles {
         return Layers.inPlace("c libraries", SystemLibraries.of(binaries, List.of(runtime.home())));
     }
 
-    /** Files under {@code /etc}; they are written into a folder of this machine first. */
+    /** Creates the {@code /etc} layer, staging its files in the given folder. */
     static FileEntriesLayer settings(Path folder) throws IOException {
         write(folder.resolve("passwd"), "root:x:0:0::/:/none\ntime:x:65532:65532::/:/none\n");
         write(folder.resolve("group"), "root:x:0:\ntime:x:65532:\n");
@@ -36,7 +36,7 @@ final class SystemFiles {
         return Layers.tree("system", folder, Path.of("/etc"));
     }
 
-    /** Folders that the program may write where the root file system is not read-only. */
+    /** Creates the directories that the program can write to unless the root file system is read-only. */
     static FileEntriesLayer writable(Path emptyFolder, Collection<Path> others) throws IOException {
         Files.createDirectories(emptyFolder);
         Files.setPosixFilePermissions(emptyFolder, PosixFilePermissions.fromString("rwxrwxrwx"));

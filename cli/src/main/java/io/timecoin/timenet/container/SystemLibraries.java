@@ -17,24 +17,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The C libraries that programs of an image load, as this machine has them: an image from scratch brings its own, under
- * the same paths, for there its loader looks.
+ * Finds the shared libraries that an image's binaries load on this machine. A scratch image includes them under the
+ * same paths, where the dynamic loader expects them.
  */
 final class SystemLibraries {
     /** {@code libm.so.6 => /lib/libm.so.6 (0x…)}, {@code /lib64/ld-linux.so.2 (0x…)} or {@code libx.so => not found}. */
     private static final Pattern LINE =
             Pattern.compile("\\s*(?:(\\S+) => )?(not found|/\\S+)(?: \\(0x\\p{XDigit}+\\))?");
 
-    /** Loaded by name when a host name is looked up; newer C libraries have them inside. */
+    /** Loaded dynamically for host name lookups; newer C libraries have them built in. */
     private static final List<String> NAME_SERVICES =
             List.of("libnss_dns.so.2", "libnss_files.so.2", "libresolv.so.2");
 
     private SystemLibraries() {}
 
     /**
-     * Libraries that these programs and libraries load, each also by way of others.
+     * Returns the transitive library dependencies of these binaries.
      *
-     * @param own folders whose libraries the image has anyway
+     * @param own folders whose libraries the image already contains
      */
     static NavigableSet<Path> of(Collection<Path> binaries, Collection<Path> own)
             throws IOException {
@@ -51,7 +51,7 @@ final class SystemLibraries {
         return found;
     }
 
-    /** Programs and libraries in a folder. */
+    /** Lists the executables and shared libraries under a folder. */
     static List<Path> binaries(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile)
@@ -66,7 +66,7 @@ final class SystemLibraries {
         return new String(ldd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** Reads what ldd printed. */
+    /** Parses the output of {@code ldd}. */
     static List<Path> read(Path binary, String listed, Collection<Path> own) {
         Predicate<Path> fromOutside = path -> own.stream().noneMatch(path::startsWith);
         List<Path> found = new ArrayList<>();

@@ -24,11 +24,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A whole test network as a container image: the node, and the local platform that supervises it. */
+/** Assembles the testnet container image, which contains the node and the local platform that supervises it. */
 final class TestnetImage {
     private static final Path LIBRARIES = ContainerImage.FOLDER.resolve("lib");
 
-    /** So that equal content is an equal layer. */
+    /** A fixed timestamp keeps the layer reproducible. */
     private static final Instant MANIFEST_TIME = Instant.EPOCH.plusSeconds(1);
 
     static final List<String> JVM_FLAGS =
@@ -43,10 +43,10 @@ final class TestnetImage {
     private TestnetImage() {}
 
     /**
-     * The container image of a built node and the checkout's command line.
+     * Describes the container image of a built node and the checkout's CLI.
      *
-     * @param settings variables of the container
-     * @param cache that was trained with the command line, where there is one
+     * @param settings the container's environment variables
+     * @param cache the CLI's AOT cache, if any
      */
     static ContainerImage of(
             ImageReference name,
@@ -68,7 +68,7 @@ final class TestnetImage {
         cache.map(file -> ContainerImage.FOLDER.resolve(file.getFileName()))
                 .map(AotCache::reading)
                 .ifPresent(javaArguments::addAll);
-        // A cache holds for one order of jars, which a wildcard does not keep.
+        // The AOT cache requires a fixed jar order, which a wildcard does not guarantee.
         String classPath =
                 jars.stream()
                         .map(jar -> LIBRARIES.resolve(jar.getFileName()).toString())
@@ -115,7 +115,7 @@ final class TestnetImage {
         return StateFiles.names(lib).stream().sorted().map(lib::resolve).toList();
     }
 
-    /** The file by which the local platform finds the node; in the store, only its owner may read it. */
+    /** Adds the node's {@code image.json} with default permissions; in the store, only its owner can read it. */
     private static FileEntriesLayer manifest(Image node, Path place) {
         return FileEntriesLayer.builder()
                 .setName("node manifest")

@@ -18,18 +18,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Trains the start of the testnet's supervisor with the rehearsal of the command line, which loads most of its classes.
+ * Trains the testnet supervisor's AOT cache with the CLI's training run, which loads most of its classes.
  *
- * @param say tells a person what takes so long, and why there is no cache
+ * @param say prints progress, and the reason if training fails
  */
 record TestnetTraining(JavaRuntime runtime, Consumer<String> say) {
-    /** It takes seconds; on a machine that is busy with all else, minutes. */
+    /** Training takes seconds, or minutes on a heavily loaded machine. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
 
-    /** Named as text, because its package depends on this one. */
+    /** A string avoids a package cycle. */
     private static final String COMMAND_LINE = "io.timecoin.timenet.Timenet";
 
-    /** The cache for a checkout's command line, trained once for the same jars, Java and flags; empty if that fails. */
+    /** Returns the CLI's AOT cache, trained once per set of jars, JVM and flags; empty if training fails. */
     Optional<Path> cacheOf(Path checkout) throws IOException {
         List<Path> jars = TestnetImage.jars(checkout);
         Path folder = runtime.work().resolve(runtime.home().getFileName() + "-testnet");

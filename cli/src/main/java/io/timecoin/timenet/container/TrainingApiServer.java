@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A Kubernetes without a single object, on loopback: every list is empty, no watch tells anything, every write succeeds. */
+/** A stub Kubernetes API server on loopback: lists are empty, watches send no events, and writes succeed. */
 final class TrainingApiServer implements AutoCloseable {
     private static final byte[] EMPTY_LIST =
             bytes(
@@ -25,7 +25,7 @@ final class TrainingApiServer implements AutoCloseable {
                     {"apiVersion":"v1","kind":"Status","status":"Failure","reason":"NotFound","code":404}
                     """);
 
-    /** Leader election asks for its rights first. */
+    /** Leader election checks its permissions first. */
     private static final byte[] ALL_RIGHTS =
             bytes(
                     """
@@ -52,7 +52,7 @@ final class TrainingApiServer implements AutoCloseable {
         boolean read = exchange.getRequestMethod().equals("GET");
         String query = Optional.ofNullable(exchange.getRequestURI().getQuery()).orElse("");
         if (exchange.getRequestHeaders().containsKey("Upgrade")) {
-            // no WebSocket: the client watches by a plain request then
+            // Decline the WebSocket upgrade; the client falls back to an HTTP watch.
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, -1);
         } else if (read && query.contains("watch=true")) {
             exchange.getResponseHeaders().add("Content-Type", "application/json");

@@ -1,4 +1,4 @@
-/** Container images of node and operator, made without a container daemon. */
+/** Builds the node, operator and testnet container images without a container daemon. */
 @NullMarked
 package io.timecoin.timenet.container;
 

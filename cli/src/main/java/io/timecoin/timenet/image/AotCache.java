@@ -17,7 +17,7 @@ public final class AotCache {
         return portable("-XX:AOTCache=" + file);
     }
 
-    /** Cached adapters are machine code for the CPU that trained them: an older one dies of them with SIGILL. */
+    /** Disables adapter caching: adapters are machine code for the training CPU and cause SIGILL on older ones. */
     private static List<String> portable(String cache) {
         return List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", cache);
     }

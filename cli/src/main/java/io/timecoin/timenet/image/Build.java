@@ -14,20 +14,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The build of the project that an image was made from. The tag cannot tell: any build can be given any tag.
+ * Identifies the build that an image contains. The tag cannot, because any build can be given any tag.
  *
- * @param version of the project
- * @param commit of the sources
- * @param id a digest of the program; equal for equal code, also across commits
+ * @param version the project version
+ * @param commit the source commit
+ * @param id a digest of the program; equal for equal code, even across commits
  */
 public record Build(String version, String commit, String id) {
     /** Hex digits: enough for the builds of one machine, and short enough for a tag. */
     private static final int DIGITS = 8;
 
-    /** The project's own jars, as Maven and Quarkus name them. The names of the others hold their versions. */
+    /** Matches the project's own jars, as Maven and Quarkus name them. Other jars are identified by file name. */
     private static final Pattern OWN_JAR = Pattern.compile("(io\\.timecoin\\.)?time-.*");
 
-    /** The build of a program of this checkout. */
+    /** Computes the build identity of a program in this checkout. */
     public static Build of(String commit, List<Path> jars, List<String> jvmFlags) {
         List<Bytes> parts = new ArrayList<>(List.of(Bytes.utf8(String.join(" ", jvmFlags))));
         try {
@@ -47,26 +47,26 @@ public record Build(String version, String commit, String id) {
                 Sha256.hash(parts.toArray(Bytes[]::new)).toHex().substring(0, DIGITS));
     }
 
-    /** Whether an image holds this build; one that records none is older. */
+    /** Whether an image contains this build. An image that records no build is older. */
     public boolean isIn(Optional<Build> recorded) {
         return recorded.map(Build::id).filter(id::equals).isPresent();
     }
 
-    /** The node image that is named after its version. */
+    /** Returns the node image reference that is tagged with this version. */
     public ImageReference image() {
         return new ImageReference(Distribution.REPOSITORY, version);
     }
 
-    /** A name for its node image where that of its version is taken by another build. */
+    /** Returns a node image reference for when another build already uses the version tag. */
     public ImageReference uniqueImage() {
         return new ImageReference(Distribution.REPOSITORY, version + "-" + id);
     }
 
     /**
-     * What a user of this build must know about an image whose tag misleads.
+     * Returns a notice if an image's tag is misleading about the build that it contains.
      *
      * @param recorded the build in that image, if known
-     * @param upgrade the command that moves a network to this build
+     * @param upgrade the command that upgrades a network to this build
      */
     public Optional<String> noticeAbout(
             ImageReference image, Optional<Build> recorded, String upgrade) {

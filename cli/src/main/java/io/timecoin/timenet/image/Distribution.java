@@ -12,28 +12,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A node as Maven built it in a checkout: what an image is made of.
+ * The node's Maven build output in a checkout, from which images are built.
  *
- * @param jars its class path
- * @param natives native libraries of this platform
- * @param jvmFlags flags that its Java needs
- * @param commit of the sources
+ * @param jars the class path
+ * @param natives the native libraries for the target platform
+ * @param jvmFlags the required JVM flags
+ * @param commit the source commit
  */
 public record Distribution(
         List<Path> jars, List<Path> natives, List<String> jvmFlags, String commit) {
-    /** What images of a masternode are called where only a tag is given. */
+    /** The default repository of node images, used when only a tag is given. */
     public static final String REPOSITORY = "time-node";
 
-    /** Starts the node. */
     public static final String MAIN_CLASS = "io.timecoin.node.app.Main";
 
     private static final String NODE = "node-image/node/target/";
     private static final String OWN_JAR = "time-node.jar";
 
-    /** Native libraries of a node for the machine that it was built on. */
+    /** The folder of the node's native libraries for the build machine. */
     public static final String NATIVES = NODE + "native";
 
-    /** What of a built checkout a package brings, besides a Java and native libraries for its platform. */
+    /** The checkout's files that a package includes, besides a Java runtime and native libraries. */
     public static final List<String> PRODUCT =
             List.of(
                     "timenet",
@@ -48,7 +47,7 @@ public record Distribution(
                     "crds/timenetworks.time-coin.io.yaml",
                     "manifests");
 
-    /** What a package needs besides, to build the operator's image. */
+    /** The additional files that a package needs to build the operator image. */
     public static final List<String> OPERATOR =
             List.of(
                     "operator/controller/target/time-operator-runner.jar",
@@ -59,7 +58,7 @@ public record Distribution(
             Pattern.compile("<project.build.outputTimestamp>(.*)</project.build.outputTimestamp>");
 
     /**
-     * The node of a checkout.
+     * Locates the node in a checkout.
      *
      * @throws CommandException if it has not been built
      */
@@ -87,12 +86,12 @@ public record Distribution(
         return Build.of(commit, jars, jvmFlags);
     }
 
-    /** The same node with the native libraries in a folder, for another processor. */
+    /** Returns a copy that uses the native libraries in a folder, for another architecture. */
     public Distribution with(Path nativeFolder) {
         return new Distribution(jars, files(nativeFolder, _ -> true).toList(), jvmFlags, commit);
     }
 
-    /** The time that all files of a release carry: the build's own, so that the same sources make the same bytes. */
+    /** Returns the POM's output timestamp, which all release files carry so that releases are reproducible. */
     public static Instant releaseTime(Path root) {
         Matcher pom = TIMESTAMP.matcher(StateFiles.readText(root.resolve("pom.xml")).orElse(""));
         if (!pom.find()) {
@@ -101,7 +100,7 @@ public record Distribution(
         return Instant.parse(pom.group(1));
     }
 
-    /** The commit that a checkout was built from; the launcher writes it down when it builds. */
+    /** Returns the commit that a checkout was built from, as recorded by the launcher. */
     public static String commit(Path root) {
         return StateFiles.readText(root.resolve(".timenet/commit"))
                 .map(String::strip)

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A built distribution of the node, ready to run.
+ * A local node image: a built distribution that is ready to run.
  *
- * @param folder holds {@code image.json}, {@code lib}, {@code native} and perhaps a trained cache
+ * @param folder contains {@code image.json}, {@code lib}, {@code native} and optionally an AOT cache
  */
 public record Image(ImageManifest manifest, Path folder) {
     static final String MANIFEST = "image.json";
@@ -28,14 +28,14 @@ public record Image(ImageManifest manifest, Path folder) {
         return folder.resolve(NATIVES);
     }
 
-    /** Where its trained cache is, if it has one. */
+    /** Returns the path of the AOT cache, which may not exist. */
     public Path cache() {
         return folder.resolve(CACHE);
     }
 
-    /** Variables that its nodes see, unless their pool says otherwise. */
+    /** Returns the nodes' default environment variables, which a pool can override. */
     public Map<String, String> environment() {
-        // Else glibc keeps freed memory for each thread, and the store's write buffers.
+        // Otherwise glibc retains freed memory per thread, including the store's write buffers.
         Map<String, String> environment =
                 new TreeMap<>(Map.of("MALLOC_ARENA_MAX", "2", "MALLOC_MMAP_THRESHOLD_", "131072"));
         environment.putAll(manifest.environment());
@@ -47,7 +47,7 @@ public record Image(ImageManifest manifest, Path folder) {
         return command(java, javaArguments(folder), arguments);
     }
 
-    /** The same with a cache written at its end instead of one being read. */
+    /** Returns the command that runs the node and writes an AOT cache on exit instead of reading one. */
     public List<String> trainingCommand(Path java, List<String> arguments) {
         return command(java, javaArguments(folder, AotCache.writing(cache())), arguments);
     }
@@ -62,9 +62,9 @@ public record Image(ImageManifest manifest, Path folder) {
     }
 
     /**
-     * What a Java needs to run the node: flags, class path and main class.
+     * Returns the JVM arguments that run the node: flags, class path and main class.
      *
-     * @param place the folder in which the image lies when it runs
+     * @param place the image's folder at run time
      */
     public List<String> javaArguments(Path place) {
         return javaArguments(
@@ -81,7 +81,7 @@ public record Image(ImageManifest manifest, Path folder) {
         return arguments;
     }
 
-    /** Without native libraries of its own an image unpacks those of its jars at every start. */
+    /** An image without native libraries extracts them from its jars at every start. */
     private List<String> nativeFlags(Path place) {
         return nativeLibraries().isEmpty() ? List.of() : NativeCode.flags(place);
     }
@@ -90,7 +90,7 @@ public record Image(ImageManifest manifest, Path folder) {
         return StateFiles.names(natives()).stream().map(natives()::resolve).toList();
     }
 
-    /** The jars in order of their names: the cache holds for one order only, and {@code lib/*} has none. */
+    /** Returns the jars sorted by name: the AOT cache needs a fixed order, which {@code lib/*} lacks. */
     public List<Path> jars() {
         return StateFiles.names(libraries()).stream()
                 .filter(name -> name.endsWith(".jar"))

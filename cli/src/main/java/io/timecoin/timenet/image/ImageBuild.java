@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes images of a built node. */
+/** Builds local node images from a distribution. */
 public record ImageBuild(
         ImageStore store, Distribution distribution, Training training, Clock clock) {
-    /** The version that a node reports: the tag, as in a container image. */
+    /** The variable with the version that a node reports: the tag, as in a container image. */
     private static final String VERSION = "TIME_VERSION";
 
     private static final String COMMIT = "TIME_COMMIT";
 
     /**
-     * Builds an image.
+     * Builds an image and adds it to the store.
      *
-     * @param settings baked into it
+     * @param settings environment variables to bake in
      */
     public Image build(ImageReference name, Map<String, String> settings) {
         SortedMap<String, String> environment = new TreeMap<>();

@@ -7,15 +7,15 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of an image; kept in it as {@code image.json}.
+ * The metadata of a local image, stored in it as {@code image.json}.
  *
  * @param name {@code repository:tag}
- * @param commit of the sources that it was built from
- * @param javaVersion of the JDK that trained its cache
- * @param environment settings baked into it; those of a pool win over them
- * @param jvmFlags flags that its Java needs
- * @param cached whether it holds a trained AOT cache
- * @param build what it was made from; images of 1.0.0 have none
+ * @param commit the source commit
+ * @param javaVersion the version of the JDK that trained the cache
+ * @param environment baked-in settings, which a pool can override
+ * @param jvmFlags the required JVM flags
+ * @param cached whether the image has an AOT cache
+ * @param build the build that it contains; null in images from 1.0.0
  */
 public record ImageManifest(
         String name,
@@ -28,12 +28,10 @@ public record ImageManifest(
         boolean cached,
         @Nullable Build build) {
 
-    /** What it was made from, if it says. */
     public Optional<Build> recordedBuild() {
         return Optional.ofNullable(build);
     }
 
-    /** The same image with or without a cache. */
     public ImageManifest withCache(boolean present) {
         return new ImageManifest(
                 name,

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The images of this machine, one folder each: {@code <repository>/<tag>}.
+ * Stores local images, one per folder: {@code <repository>/<tag>}.
  *
- * <p>An image is made in a hidden folder and renamed, so that it is there as a whole or not at all.
+ * <p>An image is built in a hidden folder and then renamed, so it appears atomically.
  */
 public record ImageStore(Path root) {
     /** How long a build waits for another one, whose training may take minutes on a busy machine. */
@@ -36,7 +36,7 @@ public record ImageStore(Path root) {
                 .map(manifest -> new Image(manifest, folder));
     }
 
-    /** All images by repository and tag. */
+    /** Lists all images, sorted by repository and tag. */
     public List<Image> all() {
         return StateFiles.names(root).stream()
                 .map(this::repositoryName)
@@ -48,17 +48,17 @@ public record ImageStore(Path root) {
     }
 
     /**
-     * Makes an image of a built node, in place of one of the same name.
+     * Builds and stores an image, replacing any with the same name.
      *
-     * @param manifest its name says where it goes
-     * @param jars its class path
-     * @param natives libraries that it loads; none if its jars hold them
-     * @return the image as stored
+     * @param manifest its name determines the folder
+     * @param jars the class path
+     * @param natives the native libraries; empty if the jars contain them
+     * @return the stored image
      */
     public Image add(
             ImageManifest manifest, List<Path> jars, List<Path> natives, Training training) {
         try (StateLock _ = lock(".lock")) {
-            // Left by builds that were killed.
+            // Clean up after builds that were killed.
             try (DirectoryStream<Path> left = Files.newDirectoryStream(root, BUILDING + "*")) {
                 left.forEach(StateFiles::deleteTree);
             }
@@ -75,7 +75,7 @@ public record ImageStore(Path root) {
         }
     }
 
-    /** Held from finding an image missing until it is built, so that of two commands the second uses what the first built. */
+    /** Locks the check for a missing image and its build, so that concurrent commands build it only once. */
     public StateLock lockMissing() {
         return lock(".missing.lock");
     }
@@ -118,7 +118,7 @@ public record ImageStore(Path root) {
         return repositoryFolder(name.name()).resolve(name.tag());
     }
 
-    /** A slash of a repository is a plus sign in its folder's name; none of its names holds one. */
+    /** Replaces slashes in the repository with plus signs, which image names cannot contain. */
     private Path repositoryFolder(String repository) {
         return root.resolve(repository.replace('/', '+'));
     }

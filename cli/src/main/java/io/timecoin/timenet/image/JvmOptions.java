@@ -5,14 +5,14 @@ import io.timecoin.cli.machine.StateFiles;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads flags of a program's Java: one a line, lines that begin with {@code #} are comments. */
+/** Reads a JVM options file: one flag per line, with {@code #} starting a comment line. */
 public final class JvmOptions {
     private JvmOptions() {}
 
     /**
-     * The flags in a file.
+     * Returns the flags in a file.
      *
-     * @throws CommandException if there is no such file
+     * @throws CommandException if the file does not exist
      */
     public static List<String> read(Path file) {
         return StateFiles.readText(file)

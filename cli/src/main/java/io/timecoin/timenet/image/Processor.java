@@ -12,7 +12,7 @@ public enum Processor {
     AMD64("x86_64", 62),
     ARM64("aarch64", 183);
 
-    /** What a Java says of itself, and the kernel. */
+    /** The name that the JVM and the kernel report. */
     private final String systemName;
 
     /** The {@code e_machine} field of its ELF files. */
@@ -23,7 +23,7 @@ public enum Processor {
         this.elfMachine = elfMachine;
     }
 
-    /** As Debian and registries of images name it. */
+    /** Returns the name that Debian and image registries use. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -32,17 +32,17 @@ public enum Processor {
         return elfMachine;
     }
 
-    /** That of this machine. */
+    /** Returns this machine's architecture. */
     public static Processor here() {
         return System.getProperty("os.arch").equals(ARM64.systemName) ? ARM64 : AMD64;
     }
 
-    /** Whether this machine's own Java and libraries are for it. On macOS they are for none. */
+    /** Whether this machine runs Linux on this architecture. Always false on macOS. */
     public boolean isThisMachine() {
         return this == here() && System.getProperty("os.name").equals("Linux");
     }
 
-    /** Reads {@code linux/arm64}. */
+    /** Parses a platform such as {@code linux/arm64}. */
     public static Processor parse(String platform) {
         return Arrays.stream(values())
                 .filter(one -> platform.strip().equals("linux/" + one.label()))
@@ -54,7 +54,7 @@ public enum Processor {
     }
 
     /**
-     * The folder with native libraries of a node for it.
+     * Returns the folder of the node's native libraries for this architecture.
      *
      * @throws CommandException if the build did not fetch them
      */
@@ -70,7 +70,7 @@ public enum Processor {
         return folder;
     }
 
-    /** Whether a folder holds a Java for this processor, by the {@code release} file that every Java has. */
+    /** Whether a Java home is for Linux on this architecture, according to its {@code release} file. */
     public boolean runs(Path java) {
         try {
             String release = Files.readString(java.resolve("release"));

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Trains once for all images of the same jars, native libraries, Java and flags: images that differ in tag and settings
- * only share a cache, through links to one file.
+ * Trains one AOT cache for all images with the same jars, native libraries, JVM and flags. Images that differ only in
+ * tag and settings share it through hard links.
  *
- * @param folder of the cache trained last
+ * @param folder holds the most recently trained cache
  */
 public record TrainedCaches(Path folder, Training training) implements Training {
     @Override

@@ -1,15 +1,15 @@
 package io.timecoin.timenet.image;
 
-/** Runs a new image once, so that its nodes start faster. */
+/** Trains the AOT cache of a new image, so that its nodes start faster. */
 @FunctionalInterface
 public interface Training {
-    /** Leaves an image as it is. */
+    /** Skips training. */
     Training NONE = image -> false;
 
     /**
-     * Writes the cache of an image into its folder.
+     * Writes the AOT cache into the image's folder.
      *
-     * @return false if there is none afterwards; the image works without it
+     * @return false if no cache was written; the image works without one
      */
     boolean train(Image image);
 }

@@ -1,4 +1,4 @@
-/** Images of the local platform: built distributions of the node, kept by tag. */
+/** Builds and stores the node images that the local platform runs. */
 @NullMarked
 package io.timecoin.timenet.image;
 

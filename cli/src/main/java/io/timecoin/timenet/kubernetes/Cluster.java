@@ -5,45 +5,45 @@ import io.timecoin.cli.CommandException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A Kubernetes cluster that commands work with. */
+/** A Kubernetes cluster that {@code --on} can select. */
 public sealed interface Cluster permits CurrentCluster, KindCluster, SourceCluster {
-    /** In words, after "on": {@code kind cluster timenet}. */
+    /** Returns a name for messages, such as {@code kind cluster timenet}. */
     String description();
 
-    /** What stands after {@code --on}. */
+    /** Returns the {@code --on} value that selects this cluster. */
     String option();
 
-    /** Makes and starts the cluster where that is for this command line to do; does nothing if it runs. */
+    /** Creates and starts the cluster if timenet manages it and it is not running. */
     void start();
 
     /**
-     * How to reach it.
+     * Returns the client configuration.
      *
-     * @throws CommandException if it does not run
+     * @throws CommandException if the cluster is not running
      */
     Config config();
 
-    /** What to set so that kubectl reaches it too, as one command line; empty where it does already. */
+    /** Returns the shell command that points kubectl at this cluster; empty if none is needed. */
     String kubectlHint();
 
-    /** Whether this command line may install the operator, which changes what all users of the cluster share. */
+    /** Whether timenet may install the operator, which changes cluster-wide objects. */
     default boolean mayInstall() {
         return true;
     }
 
-    /** Whether images come from archives of this machine; else the cluster pulls them. */
+    /** Whether images are loaded from local archives instead of being pulled. */
     default boolean takesArchives() {
         return true;
     }
 
-    /** Where it pulls images from that name no registry, where a person said so. */
+    /** Returns the user's registry for images whose names include none. */
     default Optional<String> registry() {
         return Optional.empty();
     }
 
-    /** Makes the image of an archive known to every node of the cluster. */
+    /** Loads an image archive onto every node of the cluster. */
     void load(Path archive);
 
-    /** Runs {@code kubectl} on it and returns what it printed. */
+    /** Runs {@code kubectl} against this cluster and returns its output. */
     String kubectl(String... arguments);
 }

@@ -11,7 +11,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the endpoint and the client token of a network of Pods. */
+/** Reads the RPC endpoint and client token of a network on Kubernetes. */
 final class ClusterAccess {
     private ClusterAccess() {}
 
@@ -42,7 +42,7 @@ final class ClusterAccess {
                 List.of());
     }
 
-    /** Every entry is a valid token, and their owner may have renamed them. */
+    /** Takes the first entry: all are valid tokens, and the user may have renamed them. */
     private static Optional<String> token(ClusterNetwork network, Names names) {
         Secret secret =
                 network.client()

@@ -6,9 +6,9 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import java.util.Optional;
 
-/** Says what a refusal or the silence of an API server means, and what to do. */
+/** Translates Kubernetes API errors and connection failures into actionable messages. */
 public final class ClusterFailures {
-    /** The lowest status that HTTP has: below it there was no answer. */
+    /** The lowest HTTP status code; a lower code means that there was no response. */
     private static final int LOWEST_ANSWER = 100;
 
     private static final int UNAUTHORIZED = 401;
@@ -18,7 +18,6 @@ public final class ClusterFailures {
 
     private ClusterFailures() {}
 
-    /** The failure in words. */
     public static CommandException explain(KubernetesClientException failure) {
         return failure.getCode() < LOWEST_ANSWER ? silent(failure) : answered(failure);
     }

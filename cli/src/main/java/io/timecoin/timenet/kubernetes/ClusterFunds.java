@@ -19,9 +19,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/**
- * The coins of a test network of Pods.
- */
+/** Provides the funding key and RPC endpoints of a test network on Kubernetes. */
 final class ClusterFunds implements Funds {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
@@ -41,7 +39,7 @@ final class ClusterFunds implements Funds {
         return network.getMetadata().getName();
     }
 
-    /** Those that follow the chain, by the names of their Pods; the operator, too, spends coins by way of the first. */
+    /** Returns the ready nodes in Pod name order; the operator also spends through the first. */
     @Override
     public List<Supplier<NodeAccess>> access() {
         List<Supplier<NodeAccess>> nodes =

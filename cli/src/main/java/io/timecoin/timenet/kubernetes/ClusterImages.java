@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Makes images known to the nodes of a cluster that pulls none. */
+/** Loads images onto the nodes of a cluster that does not pull from a registry. */
 record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) {
     /**
-     * Loads the archive of an image, which is built if need be, where a node lacks the image. Says so if its tag misleads.
+     * Loads an image, building it if needed, unless every node has it. Warns if its tag is misleading.
      *
-     * <p>An operator of another build is replaced, which restarts no masternode. A node's image is not: pods would change
-     * their build at their next restart, outside a rollout.
+     * <p>An operator image from another build is replaced, which restarts no masternode. A node image is not: Pods
+     * would switch builds at their next restart, outside a rollout.
      */
     void require(ImageReference image) {
         if (image.isDigest() || !cluster.takesArchives()) {
@@ -55,7 +55,7 @@ record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) 
                         () -> StateFiles.delete(record(image)));
     }
 
-    /** Of an image that another tool or version loaded, only the tag is known. */
+    /** If another tool or version loaded the image, only its tag is known. */
     private Optional<String> notice(ImageReference image) {
         if (loaded(image).isEmpty() && !isEarlierVersion(image.tag())) {
             return Optional.empty();
@@ -86,7 +86,7 @@ record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) 
                 && !ContainerBuild.on(machine).buildOf(image).isIn(loaded);
     }
 
-    /** The build that was last loaded into this cluster under a name. */
+    /** Returns the build that was last loaded into this cluster under this name. */
     private Optional<Build> loaded(ImageReference image) {
         return StateFiles.read(record(image), Build.class);
     }
@@ -99,7 +99,7 @@ record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) 
                 .resolve(image.tag() + ".json");
     }
 
-    /** Whether Pods can have the image wherever they run. */
+    /** Whether every schedulable node has the image. */
     static boolean isOnEveryNode(KubernetesClient client, ImageReference image) {
         return client.nodes().list().getItems().stream()
                 .filter(ClusterImages::runsPods)
@@ -111,7 +111,7 @@ record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) 
                 .noneMatch(taint -> "NoSchedule".equals(taint.getEffect()));
     }
 
-    /** Nodes name images in full, {@code docker.io/library/time-node:1.1.0}, and some not at all. */
+    /** Nodes list full names, such as {@code docker.io/library/time-node:1.1.0}; some images have none. */
     private static boolean has(Node node, ImageReference image) {
         return node.getStatus().getImages().stream()
                 .map(ContainerImage::getNames)

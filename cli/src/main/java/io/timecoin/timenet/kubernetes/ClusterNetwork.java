@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A network of Pods, as its TimeNetwork shows it. */
+/** The client of a network on Kubernetes, backed by its TimeNetwork resource. */
 record ClusterNetwork(
         Machine machine, Cluster cluster, KubernetesClient client, String namespace, String name)
         implements PlacedNetwork {
@@ -74,13 +74,13 @@ record ClusterNetwork(
                 .orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
-    /** The status says which generation it is about, and is not written again while nothing changes. */
+    /** Always true: the status carries its observed generation, and is not rewritten while nothing changes. */
     @Override
     public boolean lookedAtSince(Instant time) {
         return true;
     }
 
-    /** By the status, which the operator keeps: the masternodes themselves are not reached from here. */
+    /** Plans from the operator's status, without contacting the masternodes. */
     @Override
     public ChangePlan forecast(TimeNetwork wanted) {
         Instant now = machine.clock().instant();
@@ -101,7 +101,7 @@ record ClusterNetwork(
         return new NetworkEvents(client, namespace, name).lines();
     }
 
-    /** Somebody will act: a cluster starts an operator that ended again. */
+    /** Always empty: Kubernetes restarts an operator that exits. */
     @Override
     public Optional<String> abandoned() {
         return Optional.empty();
@@ -161,13 +161,13 @@ record ClusterNetwork(
         new ClusterImages(machine, cluster, client).require(image);
     }
 
-    /** The operator tells what cannot be pulled, and takes it back. */
+    /** Always false: the operator reports an image that cannot be pulled, and rolls back. */
     @Override
     public boolean lacks(ImageReference image) {
         return false;
     }
 
-    /** Not bound to the version that was read, which the operator outdates whenever it writes the status. */
+    /** Ignores the resource version, which changes whenever the operator writes the status. */
     @Override
     public void change(TimeNetwork wanted) {
         Optional<String> problem = read().problem();

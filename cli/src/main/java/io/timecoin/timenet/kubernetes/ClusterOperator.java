@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The operator of a cluster, asked at its own port through the API server. */
+/** Queries a cluster's operator Pods through the API server proxy. */
 public final class ClusterOperator {
     private static final String PASSES = "time_operator_passes_seconds_count";
 
-    /** A replica that was deleted ends within seconds, and another is placed and started. */
+    /** Time for a deleted replica to exit and for its replacement to be scheduled and started. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final KubernetesClient client;
 
     /**
-     * What a replica tells of itself.
+     * The metrics and log of one operator replica.
      *
-     * @param meters as Prometheus reads them
-     * @param log since its start, a JSON object a line
+     * @param meters the metrics in Prometheus text format
+     * @param log the log since startup, one JSON object per line
      */
     public record Replica(String meters, String log) {}
 
@@ -36,15 +36,15 @@ public final class ClusterOperator {
     }
 
     /**
-     * The meters of the replica that acts, as Prometheus reads them.
+     * Returns the leader's metrics in Prometheus text format.
      *
-     * @throws CommandException if none acts
+     * @throws CommandException if there is no leader
      */
     public String metrics() {
         return metricsOf(leader());
     }
 
-    /** The replica that acts is the one that has looked at a network. */
+    /** The leader is the replica that has reconciled a network. */
     private String leader() {
         return replicas().stream()
                 .filter(pod ->
@@ -54,9 +54,9 @@ public final class ClusterOperator {
     }
 
     /**
-     * Has Kubernetes replace each replica that does not act, and waits until it is ready again.
+     * Deletes every replica except the leader, and waits until a replacement is ready.
      *
-     * @return one that was started
+     * @return that replacement
      */
     public Replica restartFollower() {
         String leader = leader();
@@ -97,7 +97,7 @@ public final class ClusterOperator {
         return client.pods().inNamespace(Installation.NAMESPACE);
     }
 
-    /** Nothing while it does not answer. */
+    /** Returns empty if the Pod does not respond. */
     private Optional<String> ask(String pod, String path) {
         try {
             return Optional.ofNullable(

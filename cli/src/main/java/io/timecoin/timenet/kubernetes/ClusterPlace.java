@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A namespace of a Kubernetes cluster. */
+/** The platform that runs networks in one namespace of a Kubernetes cluster. */
 public final class ClusterPlace implements Place {
     private static final String DEFAULT_NAMESPACE = "default";
 
@@ -35,9 +35,9 @@ public final class ClusterPlace implements Place {
     private @Nullable KubernetesClient client;
 
     /**
-     * A place that connects when it is first asked.
+     * Creates a platform that connects on first use.
      *
-     * @param namespace default: that of the kubeconfig's context
+     * @param namespace defaults to the namespace of the kubeconfig context
      */
     public ClusterPlace(Machine machine, Cluster cluster, Optional<String> namespace) {
         this.machine = machine;
@@ -60,7 +60,7 @@ public final class ClusterPlace implements Place {
         KubernetesClient connected = client;
         if (connected == null) {
             Config config = cluster.config();
-            // Java's own TLS is slow in a JVM that lives for seconds.
+            // The JDK's own TLS is slow in a short-lived JVM.
             AmazonCorrettoCryptoProvider.install();
             connected =
                     new KubernetesClientBuilder()
@@ -90,15 +90,14 @@ public final class ClusterPlace implements Place {
     }
 
     /**
-     * Brings the console of a network to a port of this machine.
+     * Forwards a local port to a network's console.
      *
-     * @param port 0 takes any free one
+     * @param port 0 selects any free port
      */
     public ForwardedConsole console(Optional<String> name, int port) {
         return new ForwardedConsole(client(), network(name).desired(), port);
     }
 
-    /** The operator that acts on the networks here. */
     public ClusterOperator operator() {
         return new ClusterOperator(client());
     }
@@ -119,7 +118,7 @@ public final class ClusterPlace implements Place {
         return named(name);
     }
 
-    /** The same with an image that the cluster can pull, where a person said from where. */
+    /** Prefixes the image with the {@code --registry} value, unless its name already has a slash. */
     private TimeNetwork pulled(TimeNetwork network) {
         String image = network.getSpec().image();
         return cluster.registry()
@@ -147,7 +146,7 @@ public final class ClusterPlace implements Place {
         return ProposedChange.of(known, wanted, plan);
     }
 
-    /** Has the operator installed, and the images known that it and the masternodes run. */
+    /** Loads the operator and node images, and installs the operator. */
     private void prepare(String image) {
         ClusterImages images = new ClusterImages(machine, cluster, client());
         images.require(OperatorSource.PLAIN);
@@ -175,7 +174,7 @@ public final class ClusterPlace implements Place {
         return Optional.ofNullable(stored).map(_ -> named(name).desired());
     }
 
-    /** Checked here too, so that nothing is built or loaded for a change that would be refused. */
+    /** Validates on the client too, so that nothing is built or loaded for a change that would be rejected. */
     private TimeNetwork change(TimeNetwork known, TimeNetwork file, String source) {
         Documents documents = new Documents();
         TimeNetwork applied = Documents.keepingRecovery(known, file);

@@ -5,11 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The cluster of the kubeconfig's current context. Others use it too: nothing that they share is changed unless a person
- * asks for it.
+ * The cluster of the current kubeconfig context. It may be shared, so cluster-wide objects change only on request.
  *
- * @param installing whether a person asked for the operator to be installed
- * @param registry where it pulls images from that name no registry
+ * @param installing whether the user passed {@code --install}
+ * @param registry the registry for images whose names include none
  */
 public record CurrentCluster(boolean installing, Optional<String> registry) implements Cluster {
     @Override

@@ -13,26 +13,26 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A program of this machine that does part of the work.
+ * Runs an external program, such as kubectl or kind.
  *
- * @param program its name in PATH, or its path
- * @param hint what to do where it is missing
- * @param environment variables that it gets besides those of this process
+ * @param program its name on the PATH, or its path
+ * @param hint advice to print if it is missing
+ * @param environment variables to add to this process's environment
  */
 public record ExternalProgram(String program, String hint, Map<String, String> environment) {
-    /** The last lines of a failed program tell why. */
+    /** The number of trailing output lines to show when the program fails. */
     private static final int LINES_SHOWN = 40;
 
     public ExternalProgram {
         environment = Map.copyOf(environment);
     }
 
-    /** With the variables of this process alone. */
+    /** Creates a program that only inherits this process's environment. */
     public static ExternalProgram of(String program, String hint) {
         return new ExternalProgram(program, hint, Map.of());
     }
 
-    /** The same with one more variable. */
+    /** Returns a copy with an additional environment variable. */
     ExternalProgram with(String name, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(name, value);
@@ -40,9 +40,9 @@ public record ExternalProgram(String program, String hint, Map<String, String> e
     }
 
     /**
-     * Runs it to its end and returns what it wrote to its standard output.
+     * Runs the program to completion and returns its standard output.
      *
-     * @throws CommandException if it is missing or fails, with the end of what it said
+     * @throws CommandException if it is missing or fails; the message has the tail of its output
      */
     public String run(String... arguments) {
         List<String> command = new ArrayList<>(List.of(program));

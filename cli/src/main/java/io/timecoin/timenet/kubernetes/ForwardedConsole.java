@@ -18,12 +18,12 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The console of a network on a cluster, at a port of this machine until this is closed. */
+/** A port forward from this machine to a network's console on Kubernetes, open until closed. */
 public final class ForwardedConsole implements AutoCloseable {
     private final LocalPortForward forward;
     private final String key;
 
-    /** @param port 0 takes any free one */
+    /** Opens the port forward; port 0 selects any free port. */
     ForwardedConsole(KubernetesClient client, TimeNetwork network, int port) {
         String name = network.getMetadata().getName();
         String namespace = network.getMetadata().getNamespace();
@@ -68,7 +68,7 @@ public final class ForwardedConsole implements AutoCloseable {
         }
     }
 
-    /** Its first page, with the key for the buttons. */
+    /** Returns the console URL, including the key that authorizes changes. */
     public URI address() {
         return Console.addressWithKey(forward.getLocalPort(), key);
     }

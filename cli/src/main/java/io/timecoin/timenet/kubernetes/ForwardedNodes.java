@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The nodes of a network of Pods, reached through the API server at ports of this machine that are forwarded until this
- * is closed. A Pod that is recreated under its name is found at the same port.
+ * Reaches a network's nodes on Kubernetes through port forwards, which stay open until this is closed. A Pod that is
+ * recreated with the same name remains reachable at the same port.
  */
 final class ForwardedNodes implements RunningNodes {
 
@@ -41,7 +41,7 @@ final class ForwardedNodes implements RunningNodes {
         return access(pod -> "Running".equals(pod.getStatus().getPhase()));
     }
 
-    /** By the names of the Pods. A node whose key Secret is gone has no token. */
+    /** Returns the nodes in Pod name order. A node whose key Secret is missing has no token. */
     List<NodeAccess> access(Predicate<Pod> wanted) {
         return client
                 .pods()

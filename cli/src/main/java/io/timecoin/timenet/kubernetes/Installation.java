@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The operator on a cluster: what {@code kubectl apply -k manifests/operator} makes. */
+/** Installs the operator, like {@code kubectl apply -k manifests/operator}, and waits for it to start. */
 record Installation(Machine machine, Cluster cluster, KubernetesClient client) {
     static final String NAMESPACE = "time-system";
     static final String NAME = "time-operator";
@@ -32,7 +32,7 @@ record Installation(Machine machine, Cluster cluster, KubernetesClient client) {
     /** An operator starts within seconds; its image may have to be pulled. */
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
-    /** Of Kubernetes 1: rules of the definition compare sizes of volumes, which older API servers cannot. */
+    /** The oldest supported Kubernetes 1.x: older API servers cannot compare volume sizes in CRD rules. */
     private static final int LEAST_MINOR = 29;
 
     private static final String SHARED =
@@ -43,15 +43,15 @@ record Installation(Machine machine, Cluster cluster, KubernetesClient client) {
                     + ", ClusterRole and ClusterRoleBinding "
                     + NAME;
 
-    /** Whether the cluster knows TimeNetworks, as it tells everyone who may log in. */
+    /** Whether the TimeNetwork CRD is installed. Any authenticated user may check this. */
     static boolean isKnown(KubernetesClient client) {
         return client.supports(TimeNetwork.class);
     }
 
     /**
-     * Sees to it that the operator of this checkout runs.
+     * Ensures that the operator runs, installing this checkout's if allowed.
      *
-     * @throws CommandException if it is not installed and may not be, or does not start
+     * @throws CommandException if it is missing and may not be installed, or does not start
      */
     void ensure() {
         if (cluster.mayInstall()) {
@@ -88,9 +88,9 @@ record Installation(Machine machine, Cluster cluster, KubernetesClient client) {
     }
 
     /**
-     * Said before anything is made: an older cluster refuses the rules of the CustomResourceDefinition.
+     * Checks the version before anything is created, because an older cluster rejects the CRD's rules.
      *
-     * @throws CommandException if the cluster is older than that
+     * @throws CommandException if the cluster is too old
      */
     static void requireVersion(KubernetesClient client) {
         VersionInfo version = client.getKubernetesVersion();
@@ -103,12 +103,12 @@ record Installation(Machine machine, Cluster cluster, KubernetesClient client) {
         }
     }
 
-    /** Providers write such as {@code 29+}. */
+    /** Some providers report versions such as {@code 29+}. */
     private static int number(String text) {
         return Integer.parseInt(text.replaceAll("[^0-9].*", ""));
     }
 
-    /** Who may use one namespace alone does not see the operator's: then its administrator sees to it. */
+    /** A user confined to one namespace cannot read the operator's Deployment; an administrator manages it. */
     private boolean mayLook() {
         try {
             deployment();
@@ -153,7 +153,7 @@ record Installation(Machine machine, Cluster cluster, KubernetesClient client) {
         }
     }
 
-    /** All replicas are of the wanted generation and one is ready: the others follow. */
+    /** Whether the current generation is observed, and at least one replica is updated and one is ready. */
     private boolean isStarted() {
         return deployment()
                 .filter(found ->

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A cluster of containers, made by {@code kind}.
+ * A Kubernetes cluster in containers, managed with {@code kind}.
  *
- * @param name in kind
- * @param zones whether a new one has a control plane and three workers, each in a zone of its own, instead of one node
+ * @param name the kind cluster name
+ * @param zones whether a new cluster has a control plane and three workers in separate zones, instead of one node
  */
 public record KindCluster(Machine machine, String name, boolean zones) implements Cluster {
-    /** The name of that which commands work with. */
+    /** The name of the cluster that {@code --on kind} uses. */
     public static final String DEFAULT_NAME = "timenet";
 
     private static final ExternalProgram KIND =
@@ -88,12 +88,12 @@ public record KindCluster(Machine machine, String name, boolean zones) implement
         return KIND.run("get", "clusters").lines().anyMatch(name::equals);
     }
 
-    /** Removes the cluster with all that is on it; does nothing if there is none. */
+    /** Deletes the cluster and everything on it, if it exists. */
     public void delete() {
         KIND.run("delete", "cluster", "--name", name, "--kubeconfig", kubeconfig().toString());
     }
 
-    /** A file of its own: the kubeconfig of the user stays as it is. */
+    /** A separate file leaves the user's kubeconfig untouched. */
     private Path kubeconfig() {
         return machine.directories().clusters().resolve(name + ".kubeconfig");
     }

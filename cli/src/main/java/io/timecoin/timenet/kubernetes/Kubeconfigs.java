@@ -6,9 +6,9 @@ import io.timecoin.cli.CommandException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads files by which clusters are reached. */
+/** Loads kubeconfig files into client configurations. */
 final class Kubeconfigs {
-    /** A cluster that does not answer is told soon; commands that wait ask again themselves. */
+    /** A short timeout reports an unreachable cluster quickly; commands that wait poll again themselves. */
     private static final int ANSWER_MILLIS = 15_000;
 
     private static final int RETRIES = 2;
@@ -19,9 +19,9 @@ final class Kubeconfigs {
     private Kubeconfigs() {}
 
     /**
-     * The cluster of a file's current context.
+     * Loads the current context of a kubeconfig file.
      *
-     * @throws CommandException if the file is not there or names no server
+     * @throws CommandException if the file is missing or has no current context
      */
     static Config read(Path file) {
         if (!Files.isReadable(file)) {
@@ -30,7 +30,7 @@ final class Kubeconfigs {
         return impatient(Config.fromKubeconfig(file.toFile()), file);
     }
 
-    /** The cluster of the current context of KUBECONFIG, or of the user's kubeconfig. */
+    /** Loads the current context of KUBECONFIG, or of the user's default kubeconfig. */
     static Config current() {
         Path file =
                 Config.getKubeconfigFilenames().stream()
@@ -59,12 +59,12 @@ final class Kubeconfigs {
                 .build();
     }
 
-    /** {@code kubectl} of PATH that reaches the cluster of a kubeconfig. */
+    /** Returns the {@code kubectl} on the PATH, configured with the given kubeconfig. */
     static ExternalProgram kubectl(Path kubeconfig) {
         return KUBECTL.with("KUBECONFIG", kubeconfig.toString());
     }
 
-    /** {@code kubectl} of PATH that reaches the cluster of the current context. */
+    /** Returns the {@code kubectl} on the PATH, which uses the current context. */
     static ExternalProgram kubectl() {
         return KUBECTL;
     }

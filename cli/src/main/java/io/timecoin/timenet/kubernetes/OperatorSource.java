@@ -12,21 +12,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a cluster has the operator's image from.
+ * The repository from which a cluster gets the operator image.
  *
- * @param repository the image without its tag
+ * @param repository the image name without its tag
  */
 record OperatorSource(String repository) {
-    /** As {@code manifests/operator} names it: for clusters that know the image already. */
+    /** The image as {@code manifests/operator} names it, for clusters that already have it. */
     static final ImageReference PLAIN = ImageReference.parse("time-operator:" + Version.NUMBER);
 
     private static final Pattern TAG_AND_DIGEST = Pattern.compile("(:[^:/@]+)?(@.+)?$");
 
     /**
-     * An archive of this machine where the cluster takes those; else the registry that a person names, or that of the
-     * installed operator, or what all nodes have.
+     * Selects the first available source: a local archive if the cluster accepts archives, the user's registry, the
+     * installed operator's registry, or an image that every node has.
      *
-     * @throws CommandException if it could not be had from there
+     * @throws CommandException if none is available
      */
     static OperatorSource of(
             Cluster cluster, KubernetesClient client, Optional<Deployment> installed) {
@@ -58,12 +58,12 @@ record OperatorSource(String repository) {
     }
 
     /**
-     * Writes a kustomization of the operator's manifests with the image from here.
+     * Writes a kustomization that points the operator's manifests at this repository.
      *
-     * @param folder an empty one
+     * @param folder an empty folder
      */
     void writeKustomization(Path folder, Path manifests) throws IOException {
-        // Only relative paths may lead out of a kustomization.
+        // Kustomize accepts only relative paths to a base outside its folder.
         Path base = folder.toRealPath().relativize(manifests.toRealPath());
         Files.writeString(
                 folder.resolve("kustomization.yaml"),

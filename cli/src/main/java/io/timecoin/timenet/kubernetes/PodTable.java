@@ -17,7 +17,7 @@ import io.timecoin.timenet.output.ResourceText;
 import java.util.List;
 import java.util.Optional;
 
-/** The masternodes of a cluster as a table: what the operator saw of each, and where its Pod runs. */
+/** Builds the masternode table of a network on Kubernetes from its status and its Pods. */
 record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
     private static final List<String> HEADER =
             List.of("NODE", "TIER", "VERSION", "WORKER", "STATE", "HEIGHT", "PEERS", "SIGNED");
@@ -50,7 +50,7 @@ record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
                 member.map(seen -> Long.toString(seen.lastSigned())).orElse("-"));
     }
 
-    /** What the operator saw of a masternode whose container runs and is not ready; the kubelet may know better by now. */
+    /** Returns the state to show for a running but unready container; the operator's status may lag the kubelet. */
     private static String whileUnready(Optional<MemberStatus> member) {
         return MemberStates.words(
                 member.map(MemberStatus::state)

@@ -21,20 +21,20 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Deletes a network from a cluster. Its pools say what is kept ({@code storage.reclaim}); a shared chain keeps more. */
+/** Deletes a network from a cluster. {@code storage.reclaim} decides what is kept; a shared chain keeps more. */
 record Removal(KubernetesClient client, String namespace, TimeNetwork network, Terminal terminal) {
-    /** All that matters is on disk at any moment. */
+    /** A short grace period is safe, because nodes always have their essential state on disk. */
     private static final long STOP_SECONDS = 5;
 
-    /** A Pod may be on a host that answers late. */
+    /** Allows for Pods on a slow or unresponsive host. */
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     /**
      * Deletes the network and waits until its Pods are gone.
      *
-     * @param data whether volumes and keys go too
-     * @return what became of it, for people
-     * @throws CommandException if data would be lost that was not to be, or Pods do not end
+     * @param data whether to delete the volumes and keys too
+     * @return a message that describes the result
+     * @throws CommandException if data would be deleted without {@code data}, or deletion times out
      */
     String remove(boolean data) {
         if (!data) {
@@ -123,7 +123,7 @@ record Removal(KubernetesClient client, String namespace, TimeNetwork network, T
         }
     }
 
-    /** Masternodes would wait for each other until their time is over: nobody needs this chain any more. */
+    /** Shortens the grace period: masternodes would otherwise wait for each other to preserve the quorum. */
     private boolean endPods() {
         client.pods()
                 .inNamespace(namespace)

@@ -6,7 +6,7 @@ import io.timecoin.cli.machine.Machine;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A cluster of one node on this machine, compiled from Go modules by the scripts in {@code e2e/cluster}. */
+/** A single-node Kubernetes cluster on this machine, built from Go modules by the {@code e2e/cluster} scripts. */
 public record SourceCluster(Machine machine) implements Cluster {
     @Override
     public String description() {
@@ -53,7 +53,7 @@ public record SourceCluster(Machine machine) implements Cluster {
                 .map(Path::of);
     }
 
-    /** Stops the cluster and removes all that is on it. */
+    /** Stops the cluster and deletes everything on it. */
     public void delete() {
         script("down").run();
     }

@@ -1,4 +1,4 @@
-/** Networks on Kubernetes: clusters that are found or made, the operator installed, networks applied and watched. */
+/** The Kubernetes platform: finds or creates clusters, installs the operator, and applies and watches networks. */
 @NullMarked
 package io.timecoin.timenet.kubernetes;
 

@@ -3,9 +3,9 @@ package io.timecoin.timenet.load;
 import io.timecoin.api.RpcException;
 import java.time.Duration;
 
-/** Repeats a call while the node answers that it is busy, as it does on an overloaded machine or after a load. */
+/** Retries a call while the node reports that it is busy, as on an overloaded machine or after a load test. */
 final class BusyRetry {
-    /** Time for the blocks of a test network to make room. */
+    /** Time for a test network's blocks to drain the mempool. */
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration INTERVAL = Duration.ofMillis(500);

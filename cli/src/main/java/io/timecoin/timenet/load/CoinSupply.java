@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Makes many coins of many owners out of the network's treasury.
+ * Splits a network's funds into many coins with many owners, for a load test.
  *
- * @param value of each, in units of 10^-8 TIME
+ * @param value the value of each coin, in units of 10^-8 TIME
  */
 public record CoinSupply(GenesisFunds treasury, long value) {
-    /** Outputs of one transaction: 110 kB, a fifth of what a call takes. */
+    /** Outputs per transaction: 110 kB, a fifth of the RPC request limit. */
     private static final int BATCH = 2_000;
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** So many coins, each final. */
+    /** Creates the coins and waits until all are final. */
     public List<LoadCoin> make(int coins, int owners)
             throws WalletException, RpcException, InterruptedException {
         SecureRandom random = new SecureRandom();

@@ -7,17 +7,17 @@ import io.timecoin.node.crypto.Hash;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Reads blocks, from a height on, and keeps the ids of what stands in them. */
+/** Scans blocks from a given height and records the IDs of their transactions. */
 public final class Confirmations {
     private final Set<Hash> inBlocks = new HashSet<>();
     private long next;
 
-    /** @param first height of the first block that is read */
+    /** Creates a scanner that starts at height {@code first}. */
     public Confirmations(long first) {
         this.next = first;
     }
 
-    /** Reads the blocks that came since the last call. */
+    /** Reads the blocks added since the last call. */
     public void readOn(RpcClient node) throws RpcException, InterruptedException {
         long head = node.call(Calls.blockCount());
         while (next <= head) {
@@ -26,7 +26,7 @@ public final class Confirmations {
         }
     }
 
-    /** How many of these are in no block that was read. */
+    /** Counts the given transactions that are in none of the scanned blocks. */
     public int missing(Set<Hash> txids) {
         return (int) txids.stream().filter(txid -> !inBlocks.contains(txid)).count();
     }

@@ -7,40 +7,40 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The coins that the genesis of a test network pays to one key, and the nodes that move them. */
+/** Provides a funded key, usually a test network's funding key, and the nodes through which to spend its coins. */
 public interface Funds extends AutoCloseable {
-    /** How long a command waits for its turn: time for dozens of faucets, or for the lease of a killed one to expire. */
+    /** The wait for the lock: enough for dozens of faucet commands, or for a killed one's lease to expire. */
     Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
-    /** How to ask each node, at least one; asked again when a node was away. */
+    /** Returns one supplier per node, at least one. Callers invoke it again to reconnect. */
     List<Supplier<NodeAccess>> access();
 
     /**
-     * The key that the genesis pays.
+     * Returns the funded key.
      *
-     * @throws CommandException if the network has no coins to give
+     * @throws CommandException if the network has no funding key
      */
     OwnedKey key();
 
     /**
-     * Held while the coins are chosen and sent, so that two commands never choose the same.
+     * Locks the funds while coins are selected and spent, so that two commands never select the same coin.
      *
-     * @throws CommandException if other commands hold it for all of {@link #LOCK_TIMEOUT}
+     * @throws CommandException if the lock is not acquired within {@link #LOCK_TIMEOUT}
      */
     Hold lock() throws InterruptedException;
 
-    /** The failure of {@link #lock}. */
+    /** Creates the exception for a timeout in {@link #lock}. */
     static CommandException lockTimedOut(String network) {
         return CommandException.failed(
                 "other commands have been spending the coins of %s for %d s; nothing was sent, try again"
                         .formatted(network, LOCK_TIMEOUT.toSeconds()));
     }
 
-    /** Ends what only this needed; the network goes on. */
+    /** Releases this client's resources; the network keeps running. */
     @Override
     void close();
 
-    /** What is held until it is closed. */
+    /** A lock that is released on close. */
     interface Hold extends AutoCloseable {
         @Override
         void close();

@@ -19,12 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The coins that the genesis of a test network pays to a key of this machine. Calls wait for a busy node.
+ * Builds and submits payments from a key that the genesis funds. Calls are retried while the node is busy.
  *
- * @param node the node that is asked and that takes the payments
+ * @param node the node that is queried and receives the payments
  */
 public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
-    /** A treasury of the network that the node is in. */
+    /** Creates an instance for the node's chain by fetching its genesis. */
     public static GenesisFunds of(OwnedKey key, RpcClient node)
             throws RpcException, InterruptedException {
         return new GenesisFunds(
@@ -38,8 +38,8 @@ public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
     /**
      * Signs a payment of the same amount to each receiver.
      *
-     * @param units of 10^-8 TIME
-     * @throws WalletException if there is not enough left
+     * @param units the amount, in units of 10^-8 TIME
+     * @throws WalletException if the funds are insufficient
      */
     public PendingSpend prepare(List<Address> receivers, long units)
             throws WalletException, RpcException, InterruptedException {
@@ -54,7 +54,7 @@ public record GenesisFunds(OwnedKey key, Genesis genesis, RpcClient node) {
                 genesis.hash(), payment.coins(), outputs, _ -> key.signer(), Instant.now());
     }
 
-    /** Hands a payment to the node. */
+    /** Submits a payment to the node. */
     public void send(PendingSpend spend) throws RpcException, InterruptedException {
         BusyRetry.call(BusyRetry.TIMEOUT, () -> node.call(Calls.send(spend.transaction())));
     }

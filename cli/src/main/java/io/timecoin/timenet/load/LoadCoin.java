@@ -12,12 +12,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A coin that the load spends.
+ * A UTXO that a load test spends, with its owner's key.
  *
- * @param value units of 10^-8 TIME
+ * @param value the value, in units of 10^-8 TIME
  */
 public record LoadCoin(OutPoint outpoint, long value, OwnedKey owner) {
-    /** The signed payment of all of it but the fee. */
+    /** Signs a payment of the coin's whole value minus the fee. */
     public Transaction payTo(Address receiver, Hash chainId) {
         long fee = Math.max(Fees.MINIMUM, value / Fees.RATE_DIVISOR);
         return Spending.sign(

@@ -3,15 +3,15 @@ package io.timecoin.timenet.load;
 import java.time.Duration;
 
 /**
- * What is to be done.
+ * The parameters of a load test.
  *
- * @param rate spends a second
- * @param seconds how long
- * @param doubleSpends of a thousand spends, so many are two conflicting ones at two nodes
- * @param grace how long, beyond one block interval after the last submission, everything has to be final and in a block
+ * @param rate payments per second
+ * @param seconds the duration
+ * @param doubleSpends how many payments per thousand are conflicting pairs, sent to two nodes
+ * @param grace the time for all payments to be final and in a block, beyond one block interval after the last
  */
 public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) {
-    /** Coins for each spend a second: each rests so many seconds between two spends, so chains stay short. */
+    /** Coins per unit of rate: each coin idles this many seconds between spends, which keeps chains short. */
     private static final int COINS_PER_RATE = 3;
 
     /** Spends of one coin between two blocks: well below the 25 ancestors that every release accepts. */
@@ -19,22 +19,22 @@ public record LoadPlan(int rate, int seconds, int doubleSpends, Duration grace) 
 
     private static final int MIN_COINS = 100;
 
-    /** Of those whose coins move; each has many. */
+    /** The maximum number of keys; each owns many coins. */
     private static final int MAX_OWNERS = 200;
 
-    /** How many spends there are in all. */
+    /** Returns the total number of payments. */
     public int spends() {
         return Math.multiplyExact(rate, seconds);
     }
 
-    /** How many coins are spent again and again. */
+    /** Returns the number of coins in circulation. */
     int coins(Duration blockInterval) {
         long forOneBlock = rate * Math.min(seconds, blockInterval.toSeconds()) / SPENDS_PER_BLOCK;
         int resting = Math.max(COINS_PER_RATE * rate, Math.toIntExact(forOneBlock));
         return Math.max(MIN_COINS, resting) + spends() * doubleSpends / 1_000;
     }
 
-    /** How many keys own them. */
+    /** Returns the number of keys that own the coins. */
     int owners(Duration blockInterval) {
 
         return Math.min(MAX_OWNERS, coins(blockInterval) / 5);

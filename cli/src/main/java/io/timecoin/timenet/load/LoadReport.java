@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a load came to. Latency is from the submission to the notice of finality at the client, in milliseconds.
+ * The result of a load test. Latency is in milliseconds, from submission to the client's finality notification.
  *
- * @param finalPerSecond over the time from the first submission to the last finality
- * @param accepted spends that a node took: those that are final, outdone, frozen or lost
- * @param outdone accepted spends whose coin went to the other one of a double spend
- * @param frozen accepted spends of a coin that neither of two spends got
- * @param lost spends that a node accepted and that are not final, or final and in no block, when the grace is over
- * @param doubleSpends how many pairs of conflicting spends were sent
- * @param doubleSpent pairs of which both became final: never more than 0
+ * @param finalPerSecond throughput from the first submission to the last finalization
+ * @param accepted payments that a node accepted: the sum of final, outdone, frozen and lost ones
+ * @param outdone accepted payments that lost to the other half of a double spend
+ * @param frozen accepted payments of a double spend in which neither half became final
+ * @param lost accepted payments that are not final, or not in a block, after the grace period
+ * @param doubleSpends the number of conflicting pairs sent
+ * @param doubleSpent pairs in which both payments became final; must be 0
  */
 public record LoadReport(
         @JsonProperty int nodes,
@@ -35,12 +35,12 @@ public record LoadReport(
         @JsonProperty double p99Millis,
         @JsonProperty double maxMillis,
         @JsonProperty int connectionsLost) {
-    /** Whether the network kept what it promises. */
+    /** Whether payments were finalized, with none lost and no double spend. */
     public boolean isGood() {
         return lost == 0 && doubleSpent == 0 && finalized > 0;
     }
 
-    /** The figures for people. */
+    /** Returns the report as a text table. */
     public List<String> lines() {
         return new Table(List.of("LOAD", ""), rows()).lines();
     }

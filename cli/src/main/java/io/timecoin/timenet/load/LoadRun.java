@@ -26,27 +26,25 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One load: spends at a steady rate, each by its owner, over RPC to all nodes in turn; what becomes final is spent
- * again. A spend that is not final soon is sent again, byte for byte, as a wallet does.
+ * Runs a load test: submits payments at a steady rate, round-robin to all nodes, and spends each output again once it
+ * is final. Like a wallet, it resends the identical transaction if finality is overdue.
  */
 public final class LoadRun implements AutoCloseable {
     private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** A busy node reads calls late: to send them again before would only add to its work. */
+    /** The wait for a response before resending; resending earlier would only add to a busy node's load. */
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /**
-     * Two spends of one coin that are not final after so long never will be: their masternodes have approved either.
-     */
+    /** A double spend with no final half after this long is frozen: the masternodes' approvals are split. */
     private static final long FROZEN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    /** Units of 10^-8 TIME in each coin at first: a hundred spends, each with its fee, leave most of it. */
+    /** Each coin's initial value in units of 10^-8 TIME; the fees of a hundred spends leave most of it. */
     private static final long COIN = 1_000_000_000;
 
-    /** Longest wait for a coin that can be spent, from when the spend was due; then it is left out. */
+    /** The longest wait for a spendable coin after a payment is due; the payment is then skipped. */
     private static final long COIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LoadPlan plan;
@@ -64,7 +62,7 @@ public final class LoadRun implements AutoCloseable {
     private int pairs;
     private volatile boolean stopRequested;
 
-    /** @param funds where the nodes are, and what the load spends */
+    /** Creates a load test that spends {@code funds} through its nodes. */
     public LoadRun(LoadPlan plan, Funds funds, Terminal terminal) {
         this.plan = plan;
         this.nodes = List.copyOf(funds.access());
@@ -76,7 +74,7 @@ public final class LoadRun implements AutoCloseable {
         }
     }
 
-    /** Runs the plan; returns when everything is in a block, or the grace is over. */
+    /** Runs the plan, and returns when all payments are in blocks or the grace period ends. */
     public LoadReport run() throws RpcException, WalletException, InterruptedException {
         try (RpcClient first = new RpcClient(nodes.getFirst().get())) {
             Confirmations confirmations = new Confirmations(first.call(Calls.blockCount()));
@@ -111,7 +109,7 @@ public final class LoadRun implements AutoCloseable {
         ready.addAll(coins);
     }
 
-    /** Other commands may have the network's coins once those of the load are its own. */
+    /** Holds the funding lock only until the test has its own coins. */
     private List<LoadCoin> supply(GenesisFunds treasury)
             throws RpcException, WalletException, InterruptedException {
         try (Funds.Hold _ = funds.lock()) {
@@ -162,7 +160,7 @@ public final class LoadRun implements AutoCloseable {
         send(rival, links.get(other));
     }
 
-    /** The link whose turn it is, or the next one that is connected: a client does not wait for a node that restarts. */
+    /** Returns the first connected node from this turn on, so that a restarting node does not stall the test. */
     private int connectedFrom(int turn) {
         return IntStream.range(turn, turn + links.size())
                 .map(next -> next % links.size())
@@ -171,7 +169,7 @@ public final class LoadRun implements AutoCloseable {
                 .orElse(turn % links.size());
     }
 
-    /** Evenly spread over all spends. */
+    /** Whether this payment is a double spend; these are spread evenly over the run. */
     private boolean isRivalry(int number) {
         long before = (long) number * plan.doubleSpends() / 1_000;
         long after = (number + 1L) * plan.doubleSpends() / 1_000;
@@ -231,13 +229,13 @@ public final class LoadRun implements AutoCloseable {
                 });
     }
 
-    /** What waits for long is sent to the next node, and lost connections are made again. */
+    /** Reconnects lost connections, and resends overdue payments to another node. */
     private void resendOverdue() throws InterruptedException {
         for (NodeLink link : links) {
             try {
                 link.open();
             } catch (RpcException e) {
-                // The node is away: the others go on, and the next look tries again.
+                // The node is unreachable: use the others, and retry at the next poll.
                 link.broken();
             }
         }
@@ -258,7 +256,7 @@ public final class LoadRun implements AutoCloseable {
         return spends.missing(System.nanoTime() - FROZEN_NANOS);
     }
 
-    /** How many final spends are in no block when the grace is over. */
+    /** Waits up to the grace period, and returns how many final payments are not in a block. */
     private int awaitAll(Confirmations confirmations) throws InterruptedException {
         long end = System.nanoTime() + plan.grace().plus(blockInterval).toNanos();
         int missing = Integer.MAX_VALUE;

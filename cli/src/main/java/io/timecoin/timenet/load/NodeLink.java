@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The connection of a client to one node, made again when the node was away; told of every finality there. */
+/** A reconnectable RPC connection to one node that subscribes to its finality notifications. */
 final class NodeLink implements AutoCloseable {
     private final Supplier<NodeAccess> node;
     private final Consumer<Hash> finality;
@@ -21,8 +21,8 @@ final class NodeLink implements AutoCloseable {
     private int lost;
 
     /**
-     * @param node where the node is, and its cookie, which is new at each start
-     * @param finality told of each transaction that becomes final
+     * @param node supplies the node's address and cookie, which changes at every start
+     * @param finality called for each transaction that becomes final
      */
     NodeLink(Supplier<NodeAccess> node, Consumer<Hash> finality) {
         this.node = node;
@@ -42,7 +42,7 @@ final class NodeLink implements AutoCloseable {
         finality.accept(Hash.fromHex(notice.at("/event/txid").asText()));
     }
 
-    /** Sends a transaction; nothing where there is no connection now. */
+    /** Sends a transaction; returns empty while disconnected. */
     Optional<CompletableFuture<Hash>> send(SentSpend sent) {
         return socket().map(open -> open.send(Calls.send(sent.transaction())));
     }
@@ -71,7 +71,7 @@ final class NodeLink implements AutoCloseable {
         return socket;
     }
 
-    /** The connection does not work any more. Returns whether that is news. */
+    /** Closes a failed connection, and returns whether it was still open. */
     synchronized boolean broken() {
         boolean wasOpen = socket.isPresent();
         close();
@@ -79,7 +79,7 @@ final class NodeLink implements AutoCloseable {
         return wasOpen;
     }
 
-    /** How often the connection was lost. */
+    /** Returns how often the connection was lost. */
     synchronized int lost() {
         return lost;
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The coins of any key, on a network that is reached at one URL. The URL may be a load balancer, so several connections are
- * opened: they spread the load, and some outlast the restart of a node.
+ * The funds of any key, on a network that is reached at one URL. The URL may be a load balancer, so several connections
+ * are opened: they spread the load, and some survive the restart of a node.
  */
 public record RemoteFunds(NodeAccess node, OwnedKey key) implements Funds {
     private static final int CONNECTIONS = 4;
@@ -18,7 +18,7 @@ public record RemoteFunds(NodeAccess node, OwnedKey key) implements Funds {
         return Collections.nCopies(CONNECTIONS, () -> node);
     }
 
-    /** Holds nothing: the key's owner sees to it that nothing else spends its coins meanwhile. */
+    /** Locks nothing: the key's owner must ensure that nothing else spends its coins. */
     @Override
     public Hold lock() {
         return () -> {};

@@ -5,13 +5,13 @@ import io.timecoin.node.crypto.Hash;
 import java.util.Optional;
 
 /**
- * A spend on its way.
+ * A submitted payment that is not final yet.
  *
- * @param made the coin that it makes, which is spent next
- * @param sentNanos when it was sent first
- * @param node index of the node that it was sent to
- * @param rival the id of the spend of the same coin that was sent to another node at the same time
- * @param triedNanos when it was sent last
+ * @param made its output, which is spent next
+ * @param sentNanos when it was first sent
+ * @param node the index of the node that first received it
+ * @param rival the ID of the conflicting payment that was sent to another node at the same time
+ * @param triedNanos when it was last sent
  */
 record SentSpend(
         Hash txid,
@@ -21,7 +21,7 @@ record SentSpend(
         int node,
         Optional<Hash> rival,
         long triedNanos) {
-    /** Whether it was sent more than once: its finality may be told by another node then. */
+    /** Whether it was sent more than once, in which case any node may report its finality. */
     boolean isResent() {
         return triedNanos != sentNanos;
     }
@@ -30,7 +30,7 @@ record SentSpend(
         return new SentSpend(txid, transaction, made, sentNanos, node, rival, nanos);
     }
 
-    /** The same spend beside another one of its coin. */
+    /** Returns a copy that is paired with a conflicting payment. */
     SentSpend withRival(Hash other) {
         return new SentSpend(
                 txid, transaction, made, sentNanos, node, Optional.of(other), triedNanos);

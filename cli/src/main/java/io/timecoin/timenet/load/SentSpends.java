@@ -10,32 +10,32 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Every spend from its first submission until it is final. Safe for use by several threads. */
+/** Tracks each payment of a load test from submission to finality. Thread-safe. */
 final class SentSpends {
     private final Map<Hash, SentSpend> underWay = new LinkedHashMap<>();
 
-    /** Spends that a node took, or that are final. */
+    /** Payments that a node accepted, or that are final. */
     private final Set<Hash> accepted = new HashSet<>();
 
     private final Set<Hash> landed = new HashSet<>();
 
-    /** Spends whose rival is final: none of them may ever be. */
+    /** Payments whose conflicting payment is final; these must never become final. */
     private final Set<Hash> beaten = new HashSet<>();
 
-    /** Spends that are final by the word of other nodes than the one that they were sent to. */
+    /** Payments reported final only by nodes other than the one that received them. */
     private final Set<Hash> toldElsewhere = new HashSet<>();
 
-    /** When each spend that is on its way was last heard of, or will have been; it is not overdue before. */
+    /** The start of each pending payment's resend timer, which may be in the future. */
     private final Map<Hash, Long> heard = new HashMap<>();
 
     private int doubleSpent;
 
     /**
-     * What became of the spends that nodes took: each is counted once.
+     * The outcomes of the accepted payments; each is counted once.
      *
-     * @param outdone gave way to the rival that spends the same coin
-     * @param frozen neither the spend nor its rival is final: nobody can spend that coin
-     * @param lost neither final nor excused by a rival
+     * @param outdone lost to the conflicting payment
+     * @param frozen neither half of the double spend is final, so the coin is unspendable
+     * @param lost not final, and not part of a double spend
      */
     record Account(int accepted, int landed, int outdone, int frozen, int lost) {}
 
@@ -43,19 +43,19 @@ final class SentSpends {
         underWay.put(sent.txid(), sent);
     }
 
-    /** The wait for a spend's finality counts from this moment. */
+    /** Restarts a payment's resend timer at the given time. */
     synchronized void waitFrom(Hash txid, long nanos) {
         if (underWay.containsKey(txid)) {
             heard.put(txid, nanos);
         }
     }
 
-    /** A node took a spend. */
+    /** Records that a node accepted a payment. */
     synchronized void accept(Hash txid) {
         accepted.add(txid);
     }
 
-    /** A spend is final, as a node told; nothing if that was known, or another node is to tell it. */
+    /** Records a finality notification. Returns empty if the payment is not pending or awaits another node's. */
     synchronized Optional<SentSpend> land(Hash txid, int node) {
         if (beaten.contains(txid)) {
             doubleSpent++;
@@ -81,21 +81,19 @@ final class SentSpends {
         beaten.add(rival);
     }
 
-    /**
-     * Whether another node told that it is final: its own may have been away in that moment, and tells it never again.
-     */
+    /** Whether another node reported it final; its own node's notification may have been lost in a disconnect. */
     synchronized boolean isToldElsewhere(Hash txid) {
         return toldElsewhere.contains(txid);
     }
 
-    /** A node refused a spend for good: it will never be, unless another node has taken it. */
+    /** Stops tracking a permanently rejected payment, unless another node has accepted it. */
     synchronized void giveUp(Hash txid) {
         if (!accepted.contains(txid)) {
             underWay.remove(txid);
         }
     }
 
-    /** Spends that were sent before a moment and are not final, which are to be sent again; noted as tried now. */
+    /** Returns the pending payments whose timers started before the given time, and marks them as resent. */
     synchronized List<SentSpend> overdue(long beforeNanos, long nowNanos) {
         heard.keySet().retainAll(underWay.keySet());
         List<SentSpend> overdue =
@@ -110,9 +108,9 @@ final class SentSpends {
     }
 
     /**
-     * Spends that are not final and may still become so.
+     * Returns the payments that are not final but may still become final.
      *
-     * @param frozenBefore of two rivals that were sent before this moment none will be
+     * @param frozenBefore double spends sent before this time count as frozen
      */
     synchronized List<SentSpend> missing(long frozenBefore) {
         return underWay.values().stream()
@@ -138,7 +136,7 @@ final class SentSpends {
         return sent != null && sent.rival().isPresent();
     }
 
-    /** The ids of all that are final. */
+    /** Returns the IDs of all final payments. */
     synchronized Set<Hash> landed() {
         return Set.copyOf(landed);
     }

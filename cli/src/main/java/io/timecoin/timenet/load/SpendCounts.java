@@ -5,9 +5,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** Counts what became of spends. Safe for use by several threads. */
+/** Collects the counters and the latency histogram of a load test. Thread-safe. */
 final class SpendCounts {
-    /** Longest latency that is told apart, in microseconds: two minutes. */
+    /** The histogram's upper bound in microseconds: two minutes. */
     private static final long MAX_MICROS = 120_000_000;
 
     private static final int DIGITS = 3;
@@ -46,7 +46,7 @@ final class SpendCounts {
         return Map.copyOf(refusals);
     }
 
-    /** Latency in milliseconds below which so many percent are. */
+    /** Returns the latency at a percentile, in milliseconds. */
     synchronized double percentile(double percent) {
         return (double) latency.getValueAtPercentile(percent) / 1_000;
     }

@@ -1,4 +1,4 @@
-/** Load: real clients over RPC with many owners, chained spends and double spends, and what became of every one. */
+/** The load generator: sends chained payments and double spends over RPC, and tracks the outcome of each. */
 @NullMarked
 package io.timecoin.timenet.load;
 

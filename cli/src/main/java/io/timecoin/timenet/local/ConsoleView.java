@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A network of this machine as its console sees it. */
+/** Adapts a local network to the interface that the web console uses. */
 public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
     public ConsoleView(Machine machine, NetworkFolder folder) {
         this(new LocalNetwork(machine, folder));

@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes what masternodes have stored, and never under a process that works with it, whoever started that. */
+/** Deletes masternode data, unless any process holds its data lock. */
 final class Deletion {
     private Deletion() {}
 
     /**
-     * Removes a folder.
+     * Deletes a folder.
      *
-     * @param masternodes whose folders or data are in it
-     * @throws CommandException naming the process that works with the data of one; nothing was removed then
+     * @param masternodes the masternodes whose data is in the folder
+     * @throws CommandException if a process uses the data; nothing is deleted then
      */
     static void delete(Path folder, List<NodeFolder> masternodes) {
         tryDelete(folder, masternodes)
@@ -31,9 +31,9 @@ final class Deletion {
     }
 
     /**
-     * Removes a folder, unless the data of a masternode in it is in use.
+     * Deletes a folder, unless a masternode's data in it is in use.
      *
-     * @return who uses it, in words
+     * @return a description of the process that uses it; empty if the folder was deleted
      */
     static Optional<String> tryDelete(Path folder, List<NodeFolder> masternodes) {
         List<StateLock> held = new ArrayList<>();
@@ -54,13 +54,13 @@ final class Deletion {
         }
     }
 
-    /** The last threads of a process that has ended let go of its locks a moment later. */
+    /** Waits briefly if the holder has exited, because its last threads release the lock a moment later. */
     private static Optional<StateLock> lock(NodeFolder masternode) {
         boolean isUsed = user(masternode).filter(Processes::isRunning).isPresent();
         return StateLock.take(masternode.dataLock(), isUsed ? Duration.ZERO : ProcessStep.GRACE);
     }
 
-    /** A node writes its process id into the file that it locks. */
+    /** Returns the PID that the node wrote into its lock file. */
     private static Optional<Long> user(NodeFolder masternode) {
         return StateFiles.readText(masternode.dataLock())
                 .map(String::strip)

@@ -12,12 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Writes down what is wanted of a network, as an API server would: with a generation that counts the changes. */
+/** Stores a local network's desired state and, like an API server, increments its generation on each change. */
 record DesiredState(Machine machine, NetworkFolder network) {
     /**
-     * Stores the wanted network if its spec, or an annotation that rollouts read, differs from the stored one.
+     * Stores the network if its spec, or an annotation that rollouts read, has changed.
      *
-     * @return true if it differs
+     * @return whether it changed
      */
     boolean store(TimeNetwork wanted) {
         Optional<TimeNetwork> old = network.desired();
@@ -47,7 +47,7 @@ record DesiredState(Machine machine, NetworkFolder network) {
                 .toList();
     }
 
-    /** The generation that is stored. */
+    /** Returns the generation, or 0 if there is none. */
     static long generation(TimeNetwork network) {
         return Objects.requireNonNullElse(network.getMetadata().getGeneration(), 0L);
     }

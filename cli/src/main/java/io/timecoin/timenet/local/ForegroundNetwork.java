@@ -26,9 +26,9 @@ public final class ForegroundNetwork {
     }
 
     /**
-     * Creates the network's files, or updates those that exist. The caller makes sure that no other process uses them.
+     * Creates or updates the network's files. The caller must ensure that no other process uses them.
      *
-     * @param source where the manifest comes from, for errors
+     * @param source the manifest's origin, for error messages
      * @throws CommandException if the stored network cannot be changed to this one
      */
     public static ForegroundNetwork prepare(

@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Provides the images that commands ask for. */
+/** Finds local node images, and builds missing or outdated ones from the checkout. */
 public record ImageSource(Machine machine) {
     /**
-     * An image that is there, or is built from the checkout now. Says so if its tag misleads.
+     * Returns an image, building it from the checkout if needed. Warns if its tag is misleading.
      *
-     * <p>The tag of the checkout's version follows the checkout, unless a network has run it: that one must find the
-     * same image when it restarts or rolls back.
+     * <p>The tag of the checkout's version is rebuilt when the checkout changes, unless a network has run it: that
+     * network must find the same image when it restarts or rolls back.
      */
     public Image require(ImageReference name) {
         Optional<Build> checkout = checkoutBuild();
@@ -41,7 +41,7 @@ public record ImageSource(Machine machine) {
         return image;
     }
 
-    /** The name under which {@link #require} gives the checkout's node; nothing without a checkout. */
+    /** Returns the name for which {@link #require} yields the checkout's node; empty without a checkout. */
     public Optional<ImageReference> ofCheckout() {
         return checkoutBuild().map(this::nameFor);
     }
@@ -103,7 +103,7 @@ public record ImageSource(Machine machine) {
         return build(name, Map.of());
     }
 
-    /** Why an image is neither there nor can be built now; builds nothing. */
+    /** Returns the error if an image neither exists nor can be built. Builds nothing. */
     Optional<CommandException> obstacle(ImageReference name) {
         if (name.isDigest()) {
             return Optional.of(
@@ -125,7 +125,7 @@ public record ImageSource(Machine machine) {
                                         + " builds it from this checkout"));
     }
 
-    /** Builds an image with these settings of the node baked in. */
+    /** Builds an image with these node settings baked in. */
     public Image build(ImageReference name, Map<String, String> settings) {
         Path checkout = machine.requireCheckout();
         machine.terminal().say("building image " + name + " from " + checkout);
@@ -141,7 +141,7 @@ public record ImageSource(Machine machine) {
                 .build(name, settings);
     }
 
-    /** The masternodes that run an image now, as {@code network/masternode}. */
+    /** Lists the masternodes that are running an image, as {@code network/masternode}. */
     public List<String> usersOf(ImageReference image) {
         return machine.networks().all().stream()
                 .flatMap(network ->

@@ -11,14 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The genesis of a chain that was joined: the first node to which peers have told it gives it to all. */
+/** Stores the genesis of a joined chain for the whole network, once any node has fetched it from its peers. */
 final class JoinedGenesis {
-    /** In the data of a node: what its peers have told. */
+    /** The file in a node's data directory with the genesis that it fetched. */
     private static final String TOLD = "genesis.json";
 
     private JoinedGenesis() {}
 
-    /** Keeps the genesis of the network once a node has it; nothing happens where it is kept. */
+    /** Stores the genesis once a node has it; does nothing if it is already stored. */
     static void keep(NetworkFolder network, JoinSpec join) {
         if (Files.exists(network.genesis())) {
             return;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Saves the keys of a network that is deleted while its chain lives on: they own its collateral, change and rewards. */
+/** Backs up the keys of a deleted network whose chain continues: they own its collateral, change and rewards. */
 final class KeptKeys {
 
     private static final DateTimeFormatter STAMP =
@@ -24,9 +24,9 @@ final class KeptKeys {
     private KeptKeys() {}
 
     /**
-     * Copies the funding key and every masternode's key to a new folder; they are on disk when this returns.
+     * Durably copies the funding key and every masternode's key to a new folder.
      *
-     * @return that folder; nothing for a network that only ever had full nodes
+     * @return that folder; empty for a network that only ever had full nodes
      */
     static Optional<Path> save(Machine machine, NetworkFolder network) {
         List<NodeFolder> masternodes =

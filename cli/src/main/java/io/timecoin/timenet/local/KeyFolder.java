@@ -12,14 +12,14 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * The key of a masternode, made once and never again: the genesis names it.
+ * Generates a masternode's key pair exactly once, because the genesis refers to it.
  *
- * <p>Key and public key are written into a folder that then gets its name, so that neither is ever there alone.
+ * <p>Both keys are written to a temporary folder that is then renamed, so they appear atomically.
  */
 public final class KeyFolder {
     private KeyFolder() {}
 
-    /** The public key of a masternode; makes its identity if there is none yet. */
+    /** Returns a masternode's public key, generating the key pair if there is none. */
     public static PublicKey ensure(NodeFolder node) throws IOException {
         if (!Files.exists(node.identity())) {
             generate(node);

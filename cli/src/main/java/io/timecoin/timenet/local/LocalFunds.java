@@ -14,9 +14,9 @@ import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The coins of a test network on this machine. Its nodes are those that run now. */
+/** Provides the funding key and the running nodes of a local test network. */
 public record LocalFunds(Machine machine, NetworkFolder network) implements Funds {
-    /** The RPC addresses of the nodes that run; at least one. */
+    /** Returns the RPC addresses of the running nodes; fails if there is none. */
     public List<URI> nodes() {
         List<URI> running = new LocalNodes(machine).running(network);
         if (running.isEmpty()) {
@@ -26,7 +26,7 @@ public record LocalFunds(Machine machine, NetworkFolder network) implements Fund
         return running;
     }
 
-    /** A cookie is read anew each time: a node that was started again has another. */
+    /** The suppliers reread the cookie, which changes when a node restarts. */
     @Override
     public List<Supplier<NodeAccess>> access() {
         LocalNodes local = new LocalNodes(machine);

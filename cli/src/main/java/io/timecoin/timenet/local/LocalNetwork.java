@@ -37,9 +37,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** A network of processes on this machine. */
+/** The client of a local network, backed by its state folder and its processes. */
 public record LocalNetwork(Machine machine, NetworkFolder folder) implements PlacedNetwork {
-    /** A masternode answers within seconds of its start, also on a busy machine. */
+    /** A masternode responds within seconds of starting, even on a busy machine. */
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
     @Override
@@ -110,7 +110,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
         return folder.nodes().stream().noneMatch(NodeFolder::stopped);
     }
 
-    /** Looks at every node now, besides what the supervisor stored. */
+    /** Polls every node instead of using the supervisor's stored status. */
     @Override
     public Table table() {
         PortBlock ports = ports();
@@ -203,7 +203,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
         new LogFile(log, machine.terminal().out()).show(follow);
     }
 
-    /** A masternode of it. */
+    /** Returns the folder of the named masternode, which must exist. */
     public NodeFolder masternode(String wanted) {
         return folder.nodes().stream()
                 .filter(node -> node.name().equals(wanted))
@@ -221,10 +221,10 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
     }
 
     /**
-     * Lets a stopped masternode run again.
+     * Starts a stopped masternode.
      *
-     * @return whether it answers yet
-     * @throws CommandException if it cannot run, with the reason
+     * @return whether it responds yet
+     * @throws CommandException if it cannot start
      */
     public boolean start(String masternode) {
         if (!isSupervised()) {
@@ -257,7 +257,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
         }
     }
 
-    /** Whether the process that came after this one has ended by itself. */
+    /** Whether the process started after {@code before} has exited. */
     private static boolean hasEnded(NodeFolder node, Optional<String> before) {
         return node.process()
                 .filter(process -> !Optional.of(process.instance()).equals(before))
@@ -265,7 +265,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
                 .isPresent();
     }
 
-    /** The ports of its masternodes and its console. */
+    /** Returns the ports of the masternodes and the console. */
     public PortBlock ports() {
         return StateFiles.read(folder.ports(), PortBlock.class)
                 .orElse(new PortBlock(PortBlock.FIRST_BASE));
@@ -307,7 +307,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
                 .isShared();
     }
 
-    /** All are asked before any is waited for, so that they end side by side. */
+    /** Signals all nodes before waiting for any, so that they stop in parallel. */
     void end(List<NodeFolder> nodes) {
         Instant now = machine.clock().instant();
         nodes.stream()

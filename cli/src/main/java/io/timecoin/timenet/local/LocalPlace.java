@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * This machine: each masternode is a process.
+ * The platform that runs each masternode as a process on this machine.
  *
- * @param portBase first of the ports of a new network, where a person chose it
- * @param advertised where others reach this machine, a name or an address, if a person says so
+ * @param portBase the first port of a new network, if the user chose one
+ * @param advertised this machine's public host name or address, if the user gave one
  */
 public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<String> advertised)
         implements Place {
@@ -66,7 +66,7 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
         return new LocalNetwork(machine, folder);
     }
 
-    /** Holds the ports until the supervisor listens at the console's, which keeps other commands away from then on. */
+    /** Holds the port claim until the supervisor binds the console port, which then reserves the block. */
     private boolean startOnFreePorts(NetworkFolder folder, TimeNetwork applied, String source)
             throws IOException {
         try (PortClaim ports = new NetworkFiles(machine, folder).claimPorts(applied)) {
@@ -125,7 +125,7 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
         return ProposedChange.of(old, wanted, new LocalNetwork(machine, folder).forecast(wanted));
     }
 
-    /** What the resource allows and one machine does not offer. */
+    /** Lists the settings that the CRD allows but the local platform does not support. */
     static List<String> beyondLimits(TimeNetwork network) {
         List<String> reasons = new ArrayList<>();
         int masternodes = Masternodes.of(network.getSpec()).size();
@@ -149,7 +149,7 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
         return reasons;
     }
 
-    /** Checks, makes what is missing, then stores what is wanted: until then nothing has changed. */
+    /** Validates, creates what is missing, and stores the spec last: the network is unchanged until then. */
     private boolean prepare(
             NetworkFolder folder, TimeNetwork applied, String source, Optional<Integer> base)
             throws IOException {
@@ -188,7 +188,7 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
         advertised.ifPresent(host -> StateFiles.writeText(folder.advertised(), host));
     }
 
-    /** What commands have set stays unless the file says otherwise, as with server-side apply on a cluster. */
+    /** Keeps fields that commands have set unless the manifest changes them, like server-side apply. */
     private TimeNetwork keepingCommands(
             Documents documents, NetworkFolder folder, TimeNetwork applied, TimeNetwork known) {
         boolean fileEndorses =

@@ -34,16 +34,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * This machine as a platform of the decision core: it observes processes and acts on them, and decides nothing.
+ * Observes local processes for the rollout logic and performs its actions. It makes no decisions.
  *
- * <p>An action is written down as an assignment; {@link NodeProcesses#converge} brings the process to it, over several
- * passes where it takes time.
+ * <p>An action is persisted as an assignment; {@link NodeProcesses#converge} then drives the process to it, over
+ * several reconciles if necessary.
  */
 public final class LocalPlatform implements AutoCloseable {
-    /** Ends in a row after which a process counts as one that cannot run. */
+    /** Consecutive crashes after which a process is reported as crash-looping. */
     private static final int CRASH_LOOP_AFTER = 3;
 
-    /** The nodes share this machine's cores: if all were asked at once, the last would miss the timeout. */
+    /** The nodes share this machine's cores: if all were polled at once, the last would time out. */
     private static final int POLLS_AT_ONCE = 12;
 
     private final NetworkFolder network;
@@ -65,12 +65,11 @@ public final class LocalPlatform implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** The ports of the network's masternodes. */
     public PortBlock ports() {
         return ports;
     }
 
-    /** Looks at all masternodes side by side: those that are wanted, and those that are still there. */
+    /** Polls in parallel all masternodes that are in the spec or have not been removed yet. */
     public Observed observe(TimeNetwork desired) {
         if (desired.getSpec().chain().join() != null) {
             JoinedGenesis.keep(network, desired.getSpec().chain().join());
@@ -146,7 +145,7 @@ public final class LocalPlatform implements AutoCloseable {
                                 : ""));
     }
 
-    /** Carries out an action of the decision core; done twice it does no harm. */
+    /** Performs a rollout action. Idempotent. */
     public void act(Action action) {
         NodeFolder node = network.node(action.masternode());
         switch (action) {
@@ -169,7 +168,7 @@ public final class LocalPlatform implements AutoCloseable {
         }
     }
 
-    /** Keeps those stopped that sleep, as a status says, and lets the others run. */
+    /** Stops the masternodes that the status lists as hibernated, and lets the others run. */
     public void keepAsleep(TimeNetworkStatus decided) {
         network.nodes().forEach(node -> node.setAsleep(Hibernation.isAsleep(decided, node.name())));
     }
@@ -183,7 +182,7 @@ public final class LocalPlatform implements AutoCloseable {
         node.setStopped(false);
     }
 
-    /** What the spec asks for under this name; a command may have changed that since the last look. */
+    /** Rereads the spec for this masternode, because a command may have changed it since the last poll. */
     private Optional<Masternodes.Wanted> wanted(NodeFolder node) {
         return network.desired().stream()
                 .flatMap(desired -> Masternodes.of(desired.getSpec()).stream())
@@ -191,7 +190,7 @@ public final class LocalPlatform implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Takes away its revision, so that its process ends; then its place. No command can want it again meanwhile. */
+    /** Clears the revision to stop the process, then frees its slot. The command lock keeps the spec stable. */
     private void remove(NodeFolder node) {
         Optional<StateLock> commands = StateLock.tryTake(network.commandLock());
         if (commands.isEmpty()) {
@@ -217,9 +216,9 @@ public final class LocalPlatform implements AutoCloseable {
     }
 
     /**
-     * Takes one step with each process.
+     * Moves each process one step towards its assignment.
      *
-     * @return what could not be done, in words
+     * @return an error message for each failure
      */
     public List<String> converge() {
         return network.nodes().stream().flatMap(node -> converge(node).stream()).toList();
@@ -234,7 +233,7 @@ public final class LocalPlatform implements AutoCloseable {
         }
     }
 
-    /** Keeps the template of what the spec asks for, before anything is assigned to it. */
+    /** Stores the template of the spec's revision before any masternode is assigned to it. */
     public void keepRevision(TimeNetwork desired) {
         RevisionTemplate template = RevisionTemplate.of(desired.getSpec());
         if (StateFiles.readText(network.revision(template.id())).isEmpty()) {

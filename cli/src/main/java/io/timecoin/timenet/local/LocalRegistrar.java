@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Has the chain count masternodes of this machine, or count them no more, with the coins of the network's funding key; and
- * remembers what kept it from that at the last try.
+ * Registers and deregisters local masternodes, paying with the network's funding key, and records what blocked the last
+ * attempt.
  */
 final class LocalRegistrar {
     private final NetworkFolder network;
@@ -39,22 +39,22 @@ final class LocalRegistrar {
         this.clock = clock;
     }
 
-    /** What is asked of the chain. */
+    /** A registration or deregistration attempt. */
     private interface Step {
         Optional<Obstacle> take(Registrar registrar, MasternodeKey key) throws InterruptedException;
     }
 
-    /** What keeps masternodes from being registered or deregistered, by their names. */
+    /** Returns what blocks each masternode's registration or deregistration, by name. */
     Map<String, Obstacle> obstacles() {
         return Map.copyOf(obstacles);
     }
 
-    /** Has it registered; asked for again until the chain counts it. */
+    /** Attempts a registration; called repeatedly until the chain lists the masternode. */
     void register(Masternodes.Wanted masternode) {
         attempt(masternode.name(), (registrar, key) -> registrar.register(masternode, key));
     }
 
-    /** Has it deregistered; asked for again until the chain counts it no more. */
+    /** Attempts a deregistration; called repeatedly until the chain no longer lists the masternode. */
     void deregister(String masternode) {
         attempt(masternode, (registrar, key) -> registrar.deregister(masternode, key));
     }
@@ -108,7 +108,7 @@ final class LocalRegistrar {
         return StateFiles.readText(file).map(MasternodeKey::parse);
     }
 
-    /** The first one, which faucets and loads ask for coins too. */
+    /** Returns the first ready node; the faucet and load tests also use the first. */
     private Optional<NodeAccess> synced() {
         return network.nodes().stream()
                 .filter(node -> node.running().isPresent())

@@ -7,12 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Shows a log that is being written. */
+/** Prints a log file, and optionally follows it. */
 record LogFile(Path file, PrintStream out) {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
     private static final int CHUNK = 1 << 16;
 
-    /** Shows what is there, and if it is followed what is added until the thread is interrupted or a write fails. */
+    /** Prints the file. With {@code follow}, continues until the thread is interrupted or a write fails. */
     void show(boolean follow) throws IOException, InterruptedException {
         long shown = showFrom(0);
         while (follow && !out.checkError()) {
@@ -22,7 +22,7 @@ record LogFile(Path file, PrintStream out) {
         }
     }
 
-    /** Copies the rest of the file; returns where it ended. */
+    /** Prints the file from a position, and returns the end position. */
     private long showFrom(long position) throws IOException {
         try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
             log.seek(position);

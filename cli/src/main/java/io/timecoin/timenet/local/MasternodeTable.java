@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The masternodes of this machine as a table.
+ * Builds the masternode table of a local network.
  *
- * @param supervised whether one that does not run will be started
+ * @param supervised whether a supervisor will restart masternodes that are down
  */
 record MasternodeTable(Observed observed, boolean supervised, Function<String, String> rpcAddress) {
     private static final List<String> HEADER =

@@ -22,12 +22,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the files of a network before its supervisor starts. */
+/** Creates and updates a local network's files before its supervisor starts. */
 record NetworkFiles(Machine machine, NetworkFolder network) {
-    /** Until the first masternodes listen; slots that open before would be missed. */
+    /** Delays the genesis until the first masternodes listen; earlier slots would be missed. */
     private static final Duration FIRST_START = Duration.ofSeconds(2);
 
-    /** Makes all that the masternodes of a new network need. What an interrupted command left is made again. */
+    /** Creates all files of a new network, replacing any that an interrupted command left. */
     void create(TimeNetwork wanted, PortBlock ports) throws IOException {
         int masternodes = Masternodes.of(wanted.getSpec()).size();
 
@@ -38,7 +38,7 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
         if (wanted.getSpec().chain().join() == null) {
             StateFiles.writeText(network.genesis(), genesis(wanted, prepared));
         } else {
-            // It pays what new masternodes lock.
+            // The funding key pays the collateral of new masternodes.
             fundingKey();
         }
     }
@@ -53,7 +53,7 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
         Deletion.delete(node.path(), List.of(node));
     }
 
-    /** Coins of a main network are worth something: nobody gets any but by its spec. */
+    /** Mainnet coins have value, so its genesis has only the allocations in the spec. */
     private List<Genesis.Allocation> funding(TimeNetwork wanted) throws IOException {
         return switch (wanted.getSpec().chain().network()) {
             case TESTNET -> TestnetFunding.allocations(fundingKey().publicKey());
@@ -61,7 +61,7 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
         };
     }
 
-    /** Made once. */
+    /** Returns the funding key, generating it on first use. */
     private MasternodeKey fundingKey() throws IOException {
         if (StateFiles.readText(network.fundingKey()).isEmpty()) {
             StateFiles.createSecret(network.fundingKey(), MasternodeKey.generate().pem());
@@ -82,7 +82,7 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
         }
     }
 
-    /** Claims the first block that no other network has or uses. */
+    /** Claims the first port block that no other network has reserved or uses. */
     PortClaim claimPorts(TimeNetwork wanted) {
         int masternodes = Masternodes.of(wanted.getSpec()).size();
         TreeSet<Integer> taken =
@@ -104,9 +104,9 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
     }
 
     /**
-     * Renews the files of a network that exists, and sees that masternodes that are down find their ports free.
+     * Updates an existing network's files, and checks that the ports of stopped masternodes are free.
      *
-     * @param portBase where its ports are to begin, which can change only while nothing of it runs
+     * @param portBase a new first port, which applies only while the network is down
      */
     void renew(TimeNetwork wanted, Optional<Integer> portBase) throws IOException {
         PortBlock known =
@@ -124,7 +124,7 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
         requireFree(ports);
         StateFiles.write(network.ports(), ports);
         new Preparation(network, ports).prepare(wanted);
-        // Those that are new have their places by then.
+        // Check again, now that new masternodes have their slots.
         requireFree(ports);
     }
 

@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** What a node said last before it ended: the reason, unless it had no time to give one. */
+/** Extracts the reason for a node's exit from the end of its log. */
 final class NodeFailure {
-    /** A node gives its reason in a line that begins like this; lines that belong to it may follow. */
+    /** The prefix of a node's fatal error line, which continuation lines may follow. */
     private static final String REASON = "time-node: ";
 
-    /** A crash of Java itself fills the log with lines of this sign; those with two blanks after it say what happened. */
+    /** Matches the lines of a JVM crash report to skip; those with two spaces after the # state the cause. */
     private static final Pattern CRASH = Pattern.compile("#(?!  \\S).*");
 
-    /** Bytes at the end of a log in which the reason stands. */
+    /** The number of bytes to search at the end of the log. */
     private static final int TAIL = 1 << 14;
 
-    /** Signs that fit into a message. */
+    /** The maximum length of the reason, in characters. */
     private static final int LONGEST = 400;
 
     private NodeFailure() {}
 
-    /** The words in one line. */
+    /** Returns the reason as a single line. */
     static String of(Path log) {
         List<String> lines =
                 tail(log)
@@ -43,7 +43,7 @@ final class NodeFailure {
         return words.length() <= LONGEST ? words : words.substring(0, LONGEST) + "…";
     }
 
-    /** Lines of a stack trace begin with space. */
+    /** Skips stack trace lines, which are indented. */
     private static String lastThatStandsAlone(List<String> lines) {
         return lines.stream()
                 .filter(line -> !Character.isWhitespace(line.charAt(0)))

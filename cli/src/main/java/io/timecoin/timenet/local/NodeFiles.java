@@ -13,16 +13,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes the configuration that nodes read: one file each, and one list of peers for all. */
+/** Writes each node's configuration file, and the shared lists of peers, endorsements and recoveries. */
 final class NodeFiles {
-    /** A network on one machine connects at once: other nodes are up or will be within seconds. */
+    /** Short backoffs suit one machine, where peers are up or will be within seconds. */
     private static final String FIRST_DIAL_BACKOFF = "250ms";
 
     private static final String MAX_DIAL_BACKOFF = "2s";
 
     private NodeFiles() {}
 
-    /** Writes what the network gives a node into its own file. What a person has set there besides stays. */
+    /** Writes the network's settings into a node's configuration file, and keeps those that the user added. */
     static void writeConfiguration(
             NetworkFolder network, ChainSpec chain, NodeFolder node, int rpcPort, int p2pPort) {
         NodeYaml settings =
@@ -85,7 +85,7 @@ final class NodeFiles {
         }
     }
 
-    /** An address on this machine. */
+    /** Returns the loopback address with this port. */
     static String local(int port) {
         return "127.0.0.1:" + port;
     }

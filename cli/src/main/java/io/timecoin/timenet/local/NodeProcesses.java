@@ -23,19 +23,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Starts and ends the processes of a network's masternodes. They outlive whoever starts them.
+ * Starts and stops the processes of a network's masternodes. They outlive their parent process.
  *
- * @param java the Java that nodes run on
+ * @param java the {@code java} executable that runs the nodes
  */
 public record NodeProcesses(NetworkFolder network, ImageStore images, Path java) {
-    /** Bytes; a larger log is put aside when its node starts. */
+    /** The size in bytes above which a log is rotated when its node starts. */
     private static final long MAX_LOG = 16L << 20;
 
-    /** Variables of the starter that a node sees besides its settings. */
+    /** The environment variables that a node inherits from its parent process. */
     static final List<String> INHERITED =
             List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ");
 
-    /** Takes one step towards what is wanted of a masternode. */
+    /** Moves a masternode's process one step towards its desired state. */
     public void converge(NodeFolder node, Instant now) throws IOException {
         switch (ProcessStep.next(facts(node), now)) {
             case ProcessStep.Start start -> start(node, start.crashes());
@@ -56,7 +56,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
                 node.running().isPresent());
     }
 
-    /** Asks a masternode's process to end; nothing happens if it does not run. */
+    /** Sends SIGTERM to a masternode's process, if it is running. */
     public static void terminate(NodeFolder node, Instant now) {
         node.running()
                 .ifPresent(handle -> {
@@ -65,28 +65,28 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
                 });
     }
 
-    /** Asks a masternode's process to end now, also if the chain needs it; nothing happens if it does not run. */
+    /** Like {@link #terminate}, but the node stops even if the quorum needs it. */
     public static void terminateNow(NodeFolder node, Instant now) {
         endWait(node);
         terminate(node, now);
     }
 
-    /** A masternode that is told to end, or was, does not wait until the chain can spare it. */
+    /** Makes a masternode skip the coordinated wait in its current or next shutdown. */
     static void endWait(NodeFolder node) {
         if (node.running().isPresent() && Files.isDirectory(node.data())) {
             StateFiles.writeText(node.stopNow(), "");
         }
     }
 
-    /** Ends a masternode's process at once, as a crash would; false if it does not run. */
+    /** Sends SIGKILL to a masternode's process; returns false if it is not running. */
     public static boolean kill(NodeFolder node) {
         return node.running().map(ProcessHandle::destroyForcibly).isPresent();
     }
 
     /**
-     * Asks a masternode's process to end now, waits for it, and ends it by force when its time is over.
+     * Terminates a masternode immediately, and kills it if it outlasts the grace period.
      *
-     * @return false if it runs all the same
+     * @return false if it is still running
      */
     public static boolean end(NodeFolder node, Instant now) {
         terminateNow(node, now);
@@ -98,10 +98,10 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
     }
 
     /**
-     * Takes up a process that runs without a record: its starter was killed between start and record.
+     * Adopts an unrecorded process, whose parent was killed between starting and recording it.
      *
-     * @param crashes what to write down of it
-     * @return whether there is one
+     * @param crashes the crash count to record
+     * @return whether such a process was found
      */
     static boolean takeUp(NodeFolder node, int crashes) {
         Optional<ProcessHandle> unrecorded = Processes.findByCommandLine(mark(node));
@@ -111,7 +111,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         return unrecorded.isPresent();
     }
 
-    /** Starts a masternode, unless it runs already: none runs twice. */
+    /** Starts a masternode unless it is already running, so that it never runs twice. */
     private void start(NodeFolder node, int crashes) throws IOException {
         if (takeUp(node, crashes)) {
             return;
@@ -179,10 +179,10 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
     }
 
     /**
-     * Runs another command of a masternode's program to its end, on the terminal of this process, with the image and the
-     * settings that the masternode has.
+     * Runs a {@code time-node} command to completion on this process's terminal, with the masternode's image and
+     * settings.
      *
-     * @return its exit code
+     * @return the exit code
      */
     public int runTool(NodeFolder node, List<String> arguments)
             throws IOException, InterruptedException {
@@ -202,7 +202,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
                 image.command(java, located(node, arguments)), assignment, template, image);
     }
 
-    /** Whose data are meant, for commands that ask. */
+    /** Appends the masternode's data directory or configuration file for commands that need it. */
     private static List<String> located(NodeFolder node, List<String> arguments) {
         List<String> all = new ArrayList<>(arguments);
         String command = arguments.getFirst();
@@ -214,7 +214,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         return all;
     }
 
-    /** What libraries put aside while a node runs; a killed node leaves it, the next start removes it. */
+    /** The node's temporary directory. A killed node leaves files there, so each start clears it. */
     private static Path temporary(NodeFolder node) {
         return node.path().resolve("tmp");
     }
@@ -223,7 +223,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
         return node.path().resolve("starting");
     }
 
-    /** A flag that means nothing to the node; it stands first in the command line, by which the process is found. */
+    /** A marker that the node ignores. It comes first in the command line and identifies the process. */
     private static String mark(NodeFolder node) {
         return "-Dtimenet.node=" + node.path();
     }

@@ -7,9 +7,9 @@ import io.timecoin.operator.platform.Masternodes;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A masternode that is wanted, or was started once and still has its place. */
+/** A masternode to poll: it is in the spec, or was started earlier and still has a slot. */
 record NodeSlot(String name, String pool, Tier tier) {
-    /** All of them: first those of the spec in its order, then the others. */
+    /** Lists the spec's masternodes in order, followed by the others. */
     static List<NodeSlot> of(TimeNetworkSpec spec, List<NodeFolder> nodes) {
         List<NodeSlot> wanted =
                 Masternodes.of(spec).stream()

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param nodes masternodes on this machine
  */
 record PollIntervals(int nodes) {
-    /** Up to this size the intervals are the shortest. */
+    /** Networks up to this size use the minimum intervals. */
     private static final double SMALL = 20;
 
     /** The time between two reconciles. It grows with the square, since each node's status lists every other node. */
@@ -17,7 +17,7 @@ record PollIntervals(int nodes) {
         return times(ofSmallNetwork, Math.pow(nodes / SMALL, 2));
     }
 
-    /** Between two checks of the processes: a wave waits for the end of each. */
+    /** The time between two process checks, which delays each wave's restarts. */
     Duration processCheck() {
         return times(Duration.ofMillis(250), 2 * nodes / SMALL);
     }

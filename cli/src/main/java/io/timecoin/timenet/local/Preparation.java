@@ -21,23 +21,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Makes what each masternode needs before its first start: its place, its key, its configuration. Done again it
- * changes nothing that is there.
+ * Provisions each masternode's slot, key and configuration before its first start. Repeating it keeps existing slots
+ * and keys.
  */
 public record Preparation(NetworkFolder network, PortBlock ports) {
     /**
-     * A masternode that is ready to be started.
+     * A masternode that is ready to start.
      *
-     * @param slot its place in the block of ports
+     * @param slot its index in the port block
      */
     public record Prepared(Masternodes.Wanted wanted, int slot, PublicKey key) {
-        /** The masternode as the genesis and its peers name it. */
+        /** Returns the masternode with its key, for the genesis and the peer list. */
         public KeyedMasternode keyed() {
             return new KeyedMasternode(wanted, key);
         }
     }
 
-    /** Prepares all masternodes of a network and the list of peers, which names those too that are about to leave. */
+    /** Provisions all masternodes and writes the peer list, which includes those that are leaving. */
     public List<Prepared> prepare(TimeNetwork desired) throws IOException {
         List<Prepared> all = new ArrayList<>();
         for (Masternodes.Wanted wanted : Masternodes.of(desired.getSpec())) {
@@ -56,8 +56,8 @@ public record Preparation(NetworkFolder network, PortBlock ports) {
     }
 
     /**
-     * Takes the place of a masternode that has left and whose process has ended. Its key stays, and its chain unless
-     * the spec says that it goes; while another process works with that, nothing happens.
+     * Frees the slot of a masternode that has left and exited. Keeps its key, and its chain data unless the reclaim
+     * policy is Delete. Does nothing while another process uses data that is to be deleted.
      */
     void retire(TimeNetwork desired, NodeFolder left) {
         if (isReclaimed(desired.getSpec(), left)

@@ -6,48 +6,47 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What to do next with the process of a masternode, so that it comes to run what is wanted.
+ * The next action that moves a masternode's process towards its desired state.
  *
- * <p>A pure rule over what is on disk: it holds whoever asks and however often, so a supervisor that was killed is
- * followed by one that goes on.
+ * <p>The action is a pure function of the state on disk, so a new supervisor continues where a killed one stopped.
  */
 public sealed interface ProcessStep {
-    /** How long a process may take to end by itself once it is to end at once. */
+    /** The grace period for an immediate shutdown. */
     Duration GRACE = Duration.ofSeconds(10);
 
-    /** The same for a masternode that may wait until the chain can spare it: ten minutes, and time to close. */
+    /** The grace period for a coordinated shutdown: ten minutes to wait for the quorum, plus time to exit. */
     Duration LEAVE = Duration.ofMinutes(10).plus(GRACE);
 
-    /** Longest wait before a process that ends by itself is started again. */
+    /** The maximum delay before a crashed process is restarted. */
     Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
-    /** After running for so long, an end is no longer counted as one in a row. */
+    /** The uptime after which the count of consecutive crashes is reset. */
     Duration SETTLED = Duration.ofSeconds(60);
 
     /**
-     * Start it.
+     * Starts the process.
      *
-     * @param crashes how often in a row it had ended by itself before
+     * @param crashes the number of consecutive crashes so far
      */
     record Start(int crashes) implements ProcessStep {}
 
-    /** Ask it to end; again where the clock was set back since. */
+    /** Sends SIGTERM; repeated if the clock has been set back. */
     record Terminate() implements ProcessStep {}
 
-    /** End it: it was asked and did not. */
+    /** Sends SIGKILL, because the grace period has expired. */
     record Kill() implements ProcessStep {}
 
-    /** Nothing now. */
+    /** Does nothing for now. */
     record Wait() implements ProcessStep {}
 
     /**
-     * What is known of a masternode's process.
+     * The desired and actual state of a masternode's process.
      *
-     * @param wanted the revision that it is to run; empty if it is to run none
-     * @param stopped whether a person wants it down, or its network sleeps
-     * @param atOnce whether it was told not to wait until the chain can spare it
-     * @param process the one started last
-     * @param alive whether that one runs
+     * @param wanted the revision to run; empty for none
+     * @param stopped whether it was stopped manually or is hibernated
+     * @param atOnce whether it must skip the coordinated shutdown
+     * @param process the most recently started process
+     * @param alive whether that process is running
      */
     record Facts(
             Optional<String> wanted,
@@ -56,7 +55,7 @@ public sealed interface ProcessStep {
             Optional<ProcessRecord> process,
             boolean alive) {}
 
-    /** The step that these facts ask for. */
+    /** Decides the next action. */
     static ProcessStep next(Facts facts, Instant now) {
         return facts.process()
                 .map(process ->
@@ -99,7 +98,7 @@ public sealed interface ProcessStep {
         return new Start(settled ? 0 : process.crashes() + 1);
     }
 
-    /** Counted from the last start: none for the first end, then 2, 4, 8 … seconds. */
+    /** Returns the delay since the last start: none for the first crash, then 2, 4, 8 … seconds. */
     private static Duration backoff(int crashes) {
         if (crashes == 0) {
             return Duration.ZERO;

@@ -20,19 +20,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The class path of this program, kept apart for supervisors: they run for weeks, and the next build of the checkout
- * would pull the jars from under them.
+ * The CLI's class path, which is copied for supervisors: they run for weeks, and the next build of the checkout would
+ * replace their jars.
  *
- * @param id changes with the content
- * @param cache its classes as Java keeps them ready, where a {@link Rehearsal} has left them
- * @param cryptoLibrary the crypto provider's native library, where the launcher named its folder
+ * @param id a fingerprint of the files
+ * @param cache the AOT cache, if a {@link Rehearsal} has produced one
+ * @param cryptoLibrary the crypto provider's native library, if the launcher set its folder
  */
 public record Program(
         String id, List<Path> classPath, Optional<Path> cache, Optional<Path> cryptoLibrary) {
-    /** What this process runs, in place. */
+    /** Returns the files that this process runs from. */
     public static Program running() throws IOException {
-        // The tools run with the node's libraries too; of two jars with one name Java uses the
-        // first.
+        // The tools add the node's libraries; of two jars with the same name, Java uses the first.
         Set<Path> names = new HashSet<>();
         List<Path> classPath =
                 Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -57,7 +56,7 @@ public record Program(
         return new Program(id, classPath, cache, cryptoLibrary);
     }
 
-    /** A copy in a folder of programs. Classes that stand in no jar, as in tests, are used where they are. */
+    /** Returns a copy under {@code programs}. A class path with directories, as in tests, is used in place. */
     public Program installedIn(Path programs) throws IOException {
         if (!classPath.stream().allMatch(Files::isRegularFile)) {
             return this;
@@ -70,7 +69,7 @@ public record Program(
             cache.ifPresent(files::add);
             cryptoLibrary.ifPresent(files::add);
             for (Path file : files) {
-                // A cache holds for jars of the same age only.
+                // The AOT cache is valid only for jars with unchanged timestamps.
                 Files.copy(
                         file,
                         copying.resolve(file.getFileName()),
@@ -85,7 +84,7 @@ public record Program(
                 cryptoLibrary.map(file -> installed.resolve(file.getFileName())));
     }
 
-    /** Removes the copies of other builds, but for those that a process runs, of whichever state folder. */
+    /** Deletes the copies of other builds, except those in use by a process from any state folder. */
     public void removeOthers(Path programs) {
         StateFiles.names(programs).stream()
                 .filter(other -> !other.equals(id))
@@ -94,7 +93,7 @@ public record Program(
                 .forEach(StateFiles::deleteTree);
     }
 
-    /** The JVM flags that name its cache and its native library. */
+    /** Returns the JVM flags for the AOT cache and the native library. */
     List<String> flags() {
         List<String> flags = new ArrayList<>();
         cache.map(AotCache::reading).ifPresent(flags::addAll);
@@ -102,7 +101,7 @@ public record Program(
         return flags;
     }
 
-    /** As a value of {@code -cp}. */
+    /** Returns the value for {@code -cp}. */
     public String classPathText() {
         return classPath.stream()
                 .map(Path::toString)

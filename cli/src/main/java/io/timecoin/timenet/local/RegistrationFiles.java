@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Keeps the transactions by which masternodes join and leave: a file each, in hexadecimal digits. */
+/** Persists registration and deregistration transactions, as one hex file per masternode. */
 record RegistrationFiles(Path folder) implements SentRegistrations {
     private static final String ENDING = ".hex";
 

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Does once what commands and supervisors do, so that Java can keep the classes for it ready. Its network is in
- * temporary folders and has no image, so no masternode starts.
+ * Exercises the CLI and the supervisor once, so that the JVM can write an AOT cache for them. The network lives in a
+ * temporary folder and has no image, so no masternode starts.
  */
 public final class Rehearsal {
     private static final List<String> COMMANDS =
@@ -25,7 +25,7 @@ public final class Rehearsal {
 
     private Rehearsal() {}
 
-    /** Rehearses with a program that runs one command on a machine. */
+    /** Runs the training; {@code program} executes one command line in the given context. */
     public static void run(Machine user, BiConsumer<Machine, String[]> program) throws IOException {
         Path folder = Files.createTempDirectory("timenet-rehearsal-");
         try (PortClaim ports = PortClaim.any(PortBlock.SLOTS)) {
@@ -57,7 +57,7 @@ public final class Rehearsal {
                 ServedConsole _ = ServedConsole.start(machine, network);
                 NodeClient client = new NodeClient(machine.clock())) {
             new Supervisor(network, platform, machine.clock()).pass();
-            // The console stands in for a node: any answer takes the same way.
+            // Poll the console in place of a node: any response exercises the same code.
             ServedConsole.address(network).ifPresent(address -> client.ask(address, ""));
             Health.ofAnswer("{}", machine.clock().instant(), "");
         }

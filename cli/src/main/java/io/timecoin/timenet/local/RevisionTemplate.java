@@ -8,21 +8,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A revision kept whole: all that is needed to start a masternode as it was, whatever the spec says by then.
+ * A stored revision: everything needed to start a masternode on it, even after the spec has changed.
  *
- * @param environment settings by pool
+ * @param environment the environment variables by pool
  */
 public record RevisionTemplate(
         String id, String image, SortedMap<String, SortedMap<String, String>> environment) {
 
-    /** The template of what a spec asks for. */
+    /** Creates the template of a spec's revision. */
     public static RevisionTemplate of(TimeNetworkSpec spec) {
         SortedMap<String, SortedMap<String, String>> environment = new TreeMap<>();
         spec.masternodes().forEach(pool -> environment.put(pool.name(), settings(pool)));
         return new RevisionTemplate(Revision.of(spec).id(), spec.image(), environment);
     }
 
-    /** Without those whose value is in a cluster: this machine has no Secrets. */
+    /** Skips {@code valueFrom} entries, which refer to Kubernetes objects. */
     private static SortedMap<String, String> settings(MasternodePool pool) {
         SortedMap<String, String> settings = new TreeMap<>();
         for (EnvSetting setting : pool.env()) {
@@ -33,7 +33,7 @@ public record RevisionTemplate(
         return settings;
     }
 
-    /** The settings of a pool; none if this revision does not know it. */
+    /** Returns a pool's environment; empty if this revision has no such pool. */
     public SortedMap<String, String> environmentOf(String pool) {
         return environment.getOrDefault(pool, new TreeMap<>());
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The console of a network, which its supervisor serves for as long as it runs. */
+/** The web console of a local network, served by its supervisor. */
 public final class ServedConsole implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServedConsole.class);
 
@@ -21,13 +21,13 @@ public final class ServedConsole implements AutoCloseable {
     }
 
     /**
-     * What is written down of a console, for its owner only.
+     * The console's stored port and key, readable only by the owner.
      *
-     * @param key opens its buttons; it stays, so that an address that somebody keeps does
+     * @param key authorizes changes; it survives restarts, so that saved URLs keep working
      */
     record ConsoleRecord(int port, String key) {}
 
-    /** Serves the network at its own port, or at another where that is taken. The network runs without it too. */
+    /** Starts the console on the network's port, or any free one if that is taken. Failure is only logged. */
     public static ServedConsole start(Machine machine, NetworkFolder network) {
         ConsoleView view = new ConsoleView(machine, network);
         String key = record(network).map(ConsoleRecord::key).orElseGet(Console::newKey);
@@ -56,12 +56,12 @@ public final class ServedConsole implements AutoCloseable {
         return StateFiles.read(network.console(), ConsoleRecord.class);
     }
 
-    /** Where the console answers, for who only looks; nothing while no supervisor runs. */
+    /** Returns the read-only console URL; empty while no supervisor runs. */
     public static Optional<URI> address(NetworkFolder network) {
         return served(network).map(known -> Console.address(known.port()));
     }
 
-    /** The same for who may change the network. */
+    /** Returns the console URL with the key that authorizes changes. */
     public static Optional<URI> addressWithKey(NetworkFolder network) {
         return served(network).map(known -> Console.addressWithKey(known.port(), known.key()));
     }

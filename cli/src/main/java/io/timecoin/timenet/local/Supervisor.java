@@ -23,21 +23,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one network as it is wanted.
+ * Runs the reconcile loop of one local network.
  *
  * <ol>
- *   <li>Look at every masternode.
- *   <li>Let the decision core decide, from what is wanted, what was seen and the stored status.
+ *   <li>Poll every masternode.
+ *   <li>Let the rollout logic decide, from the spec, the observations and the stored status.
  *   <li>Store the new status; only then act.
- *   <li>Bring every process a step closer to its assignment.
+ *   <li>Move every process one step towards its assignment.
  * </ol>
  *
- * <p>Nothing is remembered between passes but what is on disk. It may be killed at any moment; the next one goes on.
+ * <p>All state between reconciles is on disk, so a supervisor can be killed and replaced at any time.
  */
 public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-    /** Longest time between two polls of a small network: a stopped or crashed node is to be noticed. */
+    /** The longest poll interval for a small network, so that a stopped or crashed node is noticed. */
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
     private static final String NOT_OBSERVED = "NotObserved";
@@ -53,7 +53,7 @@ public final class Supervisor {
         this.clock = clock;
     }
 
-    /** Works until the thread is interrupted or the process ends. */
+    /** Reconciles until the thread is interrupted or the process exits. */
     public void run() {
         LOG.info("supervisor of network {} runs", network.name());
         try {
@@ -66,7 +66,7 @@ public final class Supervisor {
         }
     }
 
-    /** A pass that fails, e.g. on a full disk, is tried again; whatever it was, the nodes go on running. */
+    /** A failed reconcile, for example on a full disk, is retried; the nodes keep running. */
     private Duration safePass() {
         try {
             return pass();
@@ -76,7 +76,7 @@ public final class Supervisor {
         }
     }
 
-    /** Without an observation the stored health is out of date, and the status says so in its place. */
+    /** If observing fails, replaces the stale health in the status with {@code NotObserved} conditions. */
     private Decision decide(TimeNetworkStatus previous) {
         try {
             TimeNetwork desired =
@@ -90,7 +90,7 @@ public final class Supervisor {
             return Rollout.decide(
                     JoinedGenesis.resolve(network, desired), observed, previous, clock.instant());
         } catch (RuntimeException e) {
-            // Otherwise it was never observed, or has been removed.
+            // Without this file, the network was never observed or has been deleted.
             if (Files.exists(network.lastLook())) {
                 network.setStatus(unobserved(previous, e));
             }
@@ -117,7 +117,7 @@ public final class Supervisor {
                 .build();
     }
 
-    /** One look and what follows from it; returns when to look again. */
+    /** Runs one reconcile, and returns the delay until the next. */
     Duration pass() {
         TimeNetworkStatus previous = network.status();
         Instant began = clock.instant();
@@ -149,7 +149,7 @@ public final class Supervisor {
         network.appendEvent(clock.instant().truncatedTo(ChronoUnit.MILLIS) + " " + text);
     }
 
-    /** Ends early when something else is wanted than at the last look. */
+    /** Converges the processes until the next reconcile is due or the desired state changes. */
     private void followFor(Duration pause, long desiredAt) throws InterruptedException {
         PollIntervals intervals = new PollIntervals(network.nodes().size());
         long nanos = intervals.reconcile(pause).toNanos();
@@ -162,7 +162,7 @@ public final class Supervisor {
         }
     }
 
-    /** Says what cannot be done once, not at every step. */
+    /** Converges the processes, and logs each failure only when it first occurs. */
     private void step() {
         List<String> found = platform.converge();
         found.stream().filter(trouble -> !troubles.contains(trouble)).forEach(LOG::error);

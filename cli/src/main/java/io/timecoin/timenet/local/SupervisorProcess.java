@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The background process that supervises a network. */
+/** Starts, finds and stops the background process that supervises a local network. */
 public record SupervisorProcess(NetworkFolder network) {
-    /** A JVM starts within seconds, also on a busy machine. */
+    /** A JVM starts within seconds, even on a busy machine. */
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
     private static final List<Path> SETSID =
@@ -36,13 +36,13 @@ public record SupervisorProcess(NetworkFolder network) {
                     "--sun-misc-unsafe-memory-access=allow");
 
     /**
-     * What is written down of the supervisor that was started last.
+     * The stored identity of the most recently started supervisor.
      *
-     * @param program id of the build that it runs
+     * @param program the ID of its build
      */
     record SupervisorRecord(ProcessRecord process, String program) {}
 
-    /** The supervisor, if it runs. */
+    /** Returns the supervisor process, if it is running. */
     public Optional<ProcessHandle> running() {
         return record().flatMap(known -> Processes.find(known.process(), network.path()));
     }
@@ -51,12 +51,12 @@ public record SupervisorProcess(NetworkFolder network) {
         return StateFiles.read(network.supervisorProcess(), SupervisorRecord.class);
     }
 
-    /** The build that it runs, if it runs. */
+    /** Returns the build ID of the running supervisor, if any. */
     public Optional<String> program() {
         return running().flatMap(_ -> record()).map(SupervisorRecord::program);
     }
 
-    /** Starts a supervisor of this build if none runs, and replaces one of another; the nodes notice neither. */
+    /** Ensures that a supervisor of this build runs, replacing one of another build. Nodes are unaffected. */
     void ensure(Machine machine) throws IOException {
         Path programs = machine.directories().programs();
         Program program = Program.running().installedIn(programs);
@@ -68,9 +68,9 @@ public record SupervisorProcess(NetworkFolder network) {
     }
 
     /**
-     * Starts a supervisor that outlives this process and its terminal, and waits until it has taken its place.
+     * Starts a supervisor that outlives this process and its terminal, and waits until it has recorded itself.
      *
-     * @param environment variables that it needs besides those of this process
+     * @param environment variables to add to this process's environment
      */
     public void start(Program program, Path java, Map<String, String> environment)
             throws IOException {
@@ -97,7 +97,7 @@ public record SupervisorProcess(NetworkFolder network) {
         }
     }
 
-    /** A session of its own where the system has setsid; elsewhere the signals of the terminal are ignored. */
+    /** Starts a new session if setsid is available; otherwise ignores the terminal's signals. */
     private static List<String> detached() {
         return SETSID.stream()
                 .filter(Files::isExecutable)
@@ -106,13 +106,13 @@ public record SupervisorProcess(NetworkFolder network) {
                 .orElse(List.of("/bin/sh", "-c", "trap '' HUP INT; exec \"$@\"", "sh"));
     }
 
-    /** Writes down that this process is the supervisor. */
+    /** Records this process as the supervisor. */
     public void recordSelf(String program) {
         ProcessRecord process = Processes.record(ProcessHandle.current(), "", 0);
         StateFiles.write(network.supervisorProcess(), new SupervisorRecord(process, program));
     }
 
-    /** Ends the supervisor; the masternodes go on. */
+    /** Stops the supervisor; the masternodes keep running. */
     public void stop() {
         running()
                 .ifPresent(handle -> {
@@ -125,12 +125,12 @@ public record SupervisorProcess(NetworkFolder network) {
     }
 
     /**
-     * Ends the supervisor and takes its place, so that none acts on the network meanwhile.
+     * Stops the supervisor and takes its lock, so that no other can start meanwhile.
      *
-     * @throws CommandException if one goes on that is not known here
+     * @throws CommandException if an unrecorded supervisor holds the lock
      */
     StateLock replace() {
-        // The last threads of a process that has ended let go of its locks a moment later.
+        // The last threads of an exited process release its locks a moment later.
         Duration patience = running().isPresent() ? ProcessStep.GRACE : Duration.ZERO;
         stop();
         return StateLock.take(network.supervisorLock(), patience)

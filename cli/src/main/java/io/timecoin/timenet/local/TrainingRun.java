@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Trains an image with a network of two for a few blocks: start, handshake, consensus, store and HTTP are then in the
- * cache that the JVM writes at its end.
+ * Trains a node image's AOT cache by running a two-node network for a few blocks. The cache, which the JVM writes on
+ * exit, then covers startup, handshakes, consensus, storage and HTTP.
  *
- * @param say tells a person what takes so long, and why there is no cache
+ * @param say prints progress, and the reason if training fails
  */
 public record TrainingRun(Path java, Clock clock, Consumer<String> say) implements Training {
     private static final String NETWORK =
@@ -40,13 +40,13 @@ public record TrainingRun(Path java, Clock clock, Consumer<String> say) implemen
               masternodes: [{name: trained, tier: Gold}, {name: partner, tier: Free}]
             """;
 
-    /** Blocks after which nothing new is learnt. */
+    /** The height after which further blocks add nothing to the cache. */
     private static final long HEIGHT = 3;
 
-    /** A start and {@value #HEIGHT} blocks take seconds; on a machine that is busy with all else, minutes. */
+    /** Startup and {@value #HEIGHT} blocks take seconds, or minutes on a heavily loaded machine. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
 
-    /** The JVM writes the cache when it ends: seconds of work too. */
+    /** Writing the cache on JVM exit also takes seconds. */
     private static final Duration WRITE_LIMIT = Duration.ofMinutes(5);
 
     @Override
@@ -120,7 +120,7 @@ public record TrainingRun(Path java, Clock clock, Consumer<String> say) implemen
         return ChildProcess.start(builder);
     }
 
-    /** Asks as an operator does, so that the answers are learnt too. */
+    /** Polls like the operator, so that those code paths are trained too. */
     private boolean reached(PortBlock ports) {
         try (NodeClient client = new NodeClient(clock)) {
             return client.ask(ports.rpcUri(0), "").health() instanceof Health.Answered answer

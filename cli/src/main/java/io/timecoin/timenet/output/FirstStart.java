@@ -8,15 +8,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What to tell a user whose new network takes payments long before its first blocks. */
+/** Builds the notice that a new network already finalizes payments while it waits for its first blocks. */
 public final class FirstStart {
 
-    /** After a shorter wait the command ends anyway. */
+    /** No notice is shown for a shorter wait, because the command is about to finish. */
     private static final Duration NOTABLE_WAIT = Duration.ofSeconds(10);
 
     private FirstStart() {}
 
-    /** That the network is usable and when its next block is due; empty unless only a wait for blocks is left. */
+    /** Returns the notice, with the time of the next block; empty unless only blocks are still awaited. */
     public static Optional<String> usable(
             TimeNetworkSpec spec, TimeNetworkStatus status, Instant now) {
         ChainStatus chain = status.chain();

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Masternodes one below the other, with the matrix of their connections where all of it fits. */
+/** Renders the masternode rows of the watch screen, with a connection matrix if it fits. */
 record MasternodeRows(TimeNetworkStatus status) {
     private static final List<String> HEADER =
             List.of("NODE", "VERSION", "STATE", "HEIGHT", "SIGNED", "PEERS");
@@ -30,7 +30,7 @@ record MasternodeRows(TimeNetworkStatus status) {
     private static final String IN_WORK = "in work";
     private static final String NOT_READY = "not ready";
 
-    /** As many lines as there is room for; where that is too little, those in work or not ready come first. */
+    /** Returns the rows that fit; if some do not, upgrading and unready masternodes come first. */
     List<String> lines(int room, int columns) {
         List<MemberStatus> all = status.members();
         int unlisted = Math.max(0, desired() - all.size());
@@ -47,7 +47,7 @@ record MasternodeRows(TimeNetworkStatus status) {
                         .skip(shown)
                         .collect(groupingBy(this::state, LinkedHashMap::new, counting()));
         if (unlisted > 0) {
-            // The status of a large network leaves them out.
+            // The status of a large network omits healthy masternodes.
             others.put("as they should be", (long) unlisted);
         }
         lines.add(
@@ -98,7 +98,7 @@ record MasternodeRows(TimeNetworkStatus status) {
         return rollout.map(known -> isDone(one, known) ? "done" : "to come").orElse("ready");
     }
 
-    /** A rollout that is taken back is done with those that do not have its revision. */
+    /** During a rollback, a masternode is done once it no longer has the rollout's revision. */
     private static boolean isDone(MemberStatus one, RolloutStatus rollout) {
         boolean back =
                 rollout.step() == RolloutStep.ROLLING_BACK
@@ -131,7 +131,7 @@ record MasternodeRows(TimeNetworkStatus status) {
         return counts.missing().size() == counts.expected() - counts.established();
     }
 
-    /** Those of a masternode with each above it; its own column begins at the backslash. */
+    /** Renders a masternode's connections to those above it; a backslash marks its own column. */
     private String connections(int row, Set<String> missing, String gap) {
         String below = status.members().get(row).pod();
         return IntStream.range(0, row)

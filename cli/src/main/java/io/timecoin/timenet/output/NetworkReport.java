@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code timenet status} shows: the network in a line, its masternodes in a table, and what is not fine.
+ * Renders {@code timenet status}: a summary line, the masternode table and any unhealthy conditions.
  *
- * @param standing where it stands, in one word
- * @param masternodes a row for each
+ * @param standing the network's state in one word
+ * @param masternodes one row per masternode
  */
 public record NetworkReport(
         String name, String standing, TimeNetworkStatus status, Table masternodes) {
-    /** The lines. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(summary());
@@ -57,7 +56,7 @@ public record NetworkReport(
         return "%s; rules %d wait for %s".formatted(inForce, rules.next(), awaited);
     }
 
-    /** The masternodes that others have on this chain. */
+    /** Renders the masternodes of other owners on this chain. */
     private static List<String> others(ChainStatus chain) {
         List<List<String>> others =
                 chain.masternodes().stream()

@@ -18,20 +18,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A network on a terminal, for who watches it: its chain, its rollout, what is not fine, and its masternodes with their
- * connections.
+ * Renders the full-screen view of {@code timenet status --watch}: the chain, the rollout, unhealthy conditions, and the
+ * masternodes with their connections.
  *
- * @param standing where it stands, in one word
+ * @param standing the network's state in one word
  */
 public record NetworkScreen(String name, String standing, TimeNetworkStatus status, Instant now) {
     private static final String BOLD = "\u001b[1m";
     private static final String YELLOW = "\u001b[33m";
     private static final String PLAIN = "\u001b[0m";
 
-    /** Below the name of what a line is about, its other lines begin here. */
+    /** The column at which the text after a label starts. */
     private static final int INDENT = 11;
 
-    /** As many lines as fit at most; masternodes for which there is no room are counted. */
+    /** Returns the lines that fit on the screen; masternodes that do not fit are summarized as counts. */
     public List<String> lines(Screen.Size size, boolean colours) {
         Page page = new Page(size.columns(), colours);
         page.add(BOLD, name, standing + versions());
@@ -108,7 +108,7 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
         return rollout.completedAt() == null;
     }
 
-    /** A rollout that goes on tells itself what it waits for. */
+    /** Omits {@code RolloutComplete} during a rollout, which has its own section. */
     private List<Condition> troubles() {
         boolean rolling =
                 Optional.ofNullable(status.rollout()).filter(NetworkScreen::goesOn).isPresent();
@@ -125,7 +125,7 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
         return seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
     }
 
-    /** Lines that grow: what each is about, then its words, as wide as there is room. */
+    /** Accumulates labelled lines, wrapping their text to the screen width. */
     private record Page(int columns, boolean colours, List<String> lines) {
         Page(int columns, boolean colours) {
             this(columns, colours, new ArrayList<>());

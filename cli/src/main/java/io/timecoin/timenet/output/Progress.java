@@ -2,11 +2,11 @@ package io.timecoin.timenet.output;
 
 import io.timecoin.cli.Terminal;
 
-/** A line that changes while a command waits: redrawn for a person, one more line each time for a log. */
+/** A progress line that is redrawn on a terminal, and printed once per change otherwise. */
 public final class Progress {
     private static final String CLEAR_LINE = "\r\u001b[K";
 
-    /** A line that went on below could not be redrawn: the terminal cuts it. */
+    /** Turns off line wrapping, because a wrapped line cannot be redrawn. */
     private static final String CUT = "\u001b[?7l";
 
     private static final String WRAP = "\u001b[?7h";
@@ -18,7 +18,7 @@ public final class Progress {
         this.terminal = terminal;
     }
 
-    /** Shows the line, if it is another one than before. */
+    /** Shows the line if it has changed. */
     public void show(String line) {
         if (line.equals(shown)) {
             return;
@@ -32,13 +32,13 @@ public final class Progress {
         }
     }
 
-    /** Prints a line that stays. */
+    /** Prints a permanent line. */
     public void keep(String line) {
         clear();
         terminal.say(line);
     }
 
-    /** Takes the changing line away. */
+    /** Erases the progress line. */
     public void clear() {
         if (terminal.redraws() && !shown.isEmpty()) {
             terminal.err().print(CLEAR_LINE);

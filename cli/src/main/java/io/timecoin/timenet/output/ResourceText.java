@@ -2,18 +2,18 @@ package io.timecoin.timenet.output;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
-/** Texts of the resource for people. */
+/** Formats TimeNetwork values for display. */
 public final class ResourceText {
     private static final JsonMapper JSON = new JsonMapper();
 
     private ResourceText() {}
 
-    /** A constant as the resource writes it, e.g. {@code RollingOut}. */
+    /** Returns an enum constant as the resource serializes it, such as {@code RollingOut}. */
     public static String of(Enum<?> constant) {
         return JSON.convertValue(constant, String.class);
     }
 
-    /** The beginning of a hash, enough to compare by eye. */
+    /** Returns the first 12 characters of a hash. */
     public static String shortHash(String hash) {
         return hash.length() <= 12 ? hash : hash.substring(0, 12);
     }

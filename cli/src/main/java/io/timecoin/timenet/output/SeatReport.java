@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The standbys of a chain in {@code timenet status}. Node IDs are printed whole, because {@code timenet endorse} takes no
- * prefixes.
+ * Renders a chain's standbys for {@code timenet status}. Node IDs are printed in full, because {@code timenet endorse}
+ * accepts no prefixes.
  *
- * @param quorum the endorsements that a seat needs
+ * @param quorum the number of endorsements that a seat needs
  */
 record SeatReport(SeatsStatus seats, int quorum) {
     private static final List<String> HEADER =
             List.of("STANDBY", "NODE ID", "OWNER", "STATE", "WAITS FOR");
 
-    /** None while every masternode has a seat. */
+    /** Returns no lines if every masternode has a seat. */
     List<String> lines() {
         if (seats.waiting().isEmpty()) {
             return List.of();

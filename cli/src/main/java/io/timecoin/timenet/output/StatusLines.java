@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lines for people about a network's status. */
+/** Formats parts of a network's status as single lines of text. */
 public final class StatusLines {
     private StatusLines() {}
 
-    /** How far a network of so many masternodes, of which so many were started, has come, in one line. */
+    /** Formats the progress line, given how many of the masternodes have started. */
     public static String progress(long started, long masternodes, TimeNetworkStatus status) {
         List<String> parts = new ArrayList<>();
         parts.add("nodes started " + started + "/" + masternodes);
@@ -44,7 +44,7 @@ public final class StatusLines {
                 };
     }
 
-    /** Established of expected connections. */
+    /** Formats the established and expected connection counts. */
     public static String connections(TimeNetworkStatus status) {
         return Optional.ofNullable(status.connections()).map(ConnectionCounts::summary).orElse("0");
     }
@@ -57,7 +57,7 @@ public final class StatusLines {
         return Optional.ofNullable(status.chain()).map(ChainStatus::missedSlots).orElse(0L);
     }
 
-    /** What the network waits for, in words; empty for nothing. */
+    /** Describes what the network is waiting for; empty if nothing. */
     public static String waitingFor(TimeNetworkStatus status) {
         return Optional.ofNullable(status.rollout())
                 .map(RolloutStatus::waitingFor)
@@ -65,7 +65,7 @@ public final class StatusLines {
                 .orElseGet(() -> troubles(status).stream().findFirst().orElse(""));
     }
 
-    /** Why a rollout failed, in words. */
+    /** Describes why the rollout failed. */
     public static String failure(TimeNetworkStatus status) {
         return status.conditions().stream()
                 .filter(condition -> "RolloutComplete".equals(condition.getType()))
@@ -75,9 +75,9 @@ public final class StatusLines {
     }
 
     /**
-     * What still holds of a status that nobody renews: which version and height there was, and not who is up.
+     * Strips the health data from a status that is no longer updated, keeping the version and height.
      *
-     * @param why nobody does, in words
+     * @param why the reason that it is not updated
      */
     public static TimeNetworkStatus lastSeen(TimeNetworkStatus status, String why) {
         Condition unready =
@@ -96,12 +96,12 @@ public final class StatusLines {
                 .build();
     }
 
-    /** The time at the beginning of an event's line. */
+    /** Parses the timestamp at the start of an event line. */
     public static Instant timeOf(String line) {
         return Instant.parse(line.substring(0, line.indexOf(' ')));
     }
 
-    /** An event's line, with the height at which it was shown instead of its time. */
+    /** Formats an event line with the current height in place of its timestamp. */
     public static String event(String line, TimeNetworkStatus status) {
         return "height "
                 + height(status)
@@ -109,7 +109,7 @@ public final class StatusLines {
                 + (line.indexOf(' ') < 0 ? line : line.substring(line.indexOf(' ') + 1));
     }
 
-    /** The conditions that a person should know of. */
+    /** Formats the unhealthy conditions. */
     public static List<String> troubles(TimeNetworkStatus status) {
         return Troubles.of(status).stream()
                 .map(condition ->

@@ -1,4 +1,4 @@
-/** How a network is, in the words and tables that people read. */
+/** Renders a network's status as text and tables for the terminal. */
 @NullMarked
 package io.timecoin.timenet.output;
 

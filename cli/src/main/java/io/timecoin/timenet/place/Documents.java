@@ -24,20 +24,20 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what people want and checks it as an API server would. */
+/** Loads and edits TimeNetwork manifests, and validates them as an API server would. */
 public final class Documents {
     private static final String KIND = "TimeNetwork";
 
-    /** Bytes; a cluster stores no object of half of it. */
+    /** The size limit in bytes; a cluster rejects objects of even half this size. */
     private static final int MAX_SIZE = 4 << 20;
 
     private final TimeNetworkChecker checker = new TimeNetworkChecker();
 
     /**
-     * The network that a file describes.
+     * Reads and validates the TimeNetwork in a file.
      *
-     * @param notices hears what else the file holds: only the network is taken
-     * @throws CommandException with every problem and its path
+     * @param notices receives a notice about other objects in the file, which are ignored
+     * @throws CommandException listing every problem with its field path
      */
     public TimeNetwork read(Path file, Consumer<String> notices) {
         List<JsonNode> objects = objects(file);
@@ -94,12 +94,12 @@ public final class Documents {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Checks that a network may be changed to this one: what cannot change must not. */
+    /** Validates an update, including that immutable fields are unchanged. */
     public TimeNetwork checkChange(TimeNetwork old, TimeNetwork changed, String source) {
         return accepted(source, checker.checkUpdate(old, TimeNetworkCodec.toTree(changed)));
     }
 
-    /** Everything that keeps a network from being changed to this one. */
+    /** Lists every validation error of an update. */
     public List<String> problemsOfChange(TimeNetwork old, TimeNetwork changed) {
         return switch (checker.checkUpdate(old, TimeNetworkCodec.toTree(changed))) {
             case CheckResult.Accepted _ -> List.of();
@@ -108,7 +108,7 @@ public final class Documents {
         };
     }
 
-    /** The same network with another image. */
+    /** Returns a copy with another image. */
     public TimeNetwork withImage(TimeNetwork network, String image) {
         JsonNode tree = TimeNetworkCodec.toTree(network);
         if (tree.path("spec") instanceof ObjectNode spec) {
@@ -117,7 +117,7 @@ public final class Documents {
         return accepted("--image", checker.checkUpdate(network, tree));
     }
 
-    /** The same network with another {@code spec.endorse}. */
+    /** Returns a copy with another {@code spec.endorse}. */
     public TimeNetwork withEndorsed(TimeNetwork network, List<String> nodeIds) {
         JsonNode tree = TimeNetworkCodec.toTree(network);
         if (tree.path("spec") instanceof ObjectNode spec) {
@@ -126,14 +126,14 @@ public final class Documents {
         return accepted("spec.endorse", checker.checkUpdate(network, tree));
     }
 
-    /** The same network with one more annotation. */
+    /** Returns a copy with an annotation set. */
     public TimeNetwork withAnnotation(TimeNetwork network, String key, String value) {
         JsonNode tree = TimeNetworkCodec.toTree(network);
         tree.withObject("/metadata/annotations").put(key, value);
         return accepted(key, checker.checkUpdate(network, tree));
     }
 
-    /** The same network with its rollouts held, or not. */
+    /** Returns a copy with {@code spec.rollout.paused} set. */
     public TimeNetwork withPaused(TimeNetwork network, boolean paused) {
         JsonNode tree = TimeNetworkCodec.toTree(network);
         if (tree.path("spec") instanceof ObjectNode spec) {
@@ -143,9 +143,9 @@ public final class Documents {
     }
 
     /**
-     * The same network without some of its masternodes. Their pools shrink, and never use their names again.
+     * Returns a copy without the lost masternodes. Their pools shrink and never reuse their names.
      *
-     * @param lost names of masternodes; those that the spec does not ask for change no pool
+     * @param lost masternode names; those that are not in the spec change no pool
      */
     public TimeNetwork withLost(TimeNetwork network, Collection<String> lost) {
         ObjectNode tree = (ObjectNode) TimeNetworkCodec.toTree(network);
@@ -164,7 +164,7 @@ public final class Documents {
         return accepted("spec.recovery.lost", checker.checkUpdate(network, tree));
     }
 
-    /** The same network, whose nodes accept a recovery. */
+    /** Returns a copy whose nodes accept the given recovery. */
     public TimeNetwork withAccepted(TimeNetwork network, String recovery) {
         ObjectNode tree = (ObjectNode) TimeNetworkCodec.toTree(network);
         if (!network.getSpec().acceptedRecoveries().contains(recovery)) {
@@ -173,7 +173,7 @@ public final class Documents {
         return accepted("spec.recovery.accepted", checker.checkUpdate(network, tree));
     }
 
-    /** What a file says, with the running network's {@code spec.recovery} if the file has none, as {@code kubectl apply} keeps it. */
+    /** Keeps the running {@code spec.recovery} if the manifest has none, like {@code kubectl apply}. */
     public static TimeNetwork keepingRecovery(TimeNetwork running, TimeNetwork applied) {
         if (running.getSpec().recovery() == null || applied.getSpec().recovery() != null) {
             return applied;
@@ -184,7 +184,7 @@ public final class Documents {
         return TimeNetworkCodec.fromTree(tree);
     }
 
-    /** The same network with its masternodes deregistered, or not. */
+    /** Returns a copy with {@code spec.deregistered} set. */
     public TimeNetwork withDeregistered(TimeNetwork network, boolean deregistered) {
         JsonNode tree = TimeNetworkCodec.toTree(network);
         if (tree.path("spec") instanceof ObjectNode spec) {

@@ -7,17 +7,17 @@ import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.util.Optional;
 
-/** An image that a command chose stays until the file names another one than it did before. */
+/** Preserves an image that a command set, until the image in the manifest changes. */
 public final class KeptImage {
     private KeptImage() {}
 
     /**
-     * The image that a network stays with instead of that of its file.
+     * Returns the image to keep in place of the manifest's, if any.
      *
-     * @param before image of the file when it was applied last
-     * @param known what is wanted now
-     * @param status what came of that
-     * @param applied what the file says
+     * @param before the manifest's image when it was last applied
+     * @param known the current desired state
+     * @param status the current status
+     * @param applied the manifest being applied
      */
     public static Optional<String> of(
             Optional<String> before,
@@ -33,7 +33,7 @@ public final class KeptImage {
                 : Optional.empty();
     }
 
-    /** The image that a network has or goes to: not the wanted one where that has failed and was taken back. */
+    /** Returns the spec's image, or the stable image if the spec's was rolled back. */
     public static String current(TimeNetwork known, TimeNetworkStatus status) {
         String wanted = known.getSpec().image();
         return Optional.ofNullable(status.rollout())
@@ -45,7 +45,7 @@ public final class KeptImage {
                 .orElse(wanted);
     }
 
-    /** Tells people that the file's image is not taken. */
+    /** Returns the notice that the manifest's image is ignored. */
     public static String notice(String network, String image) {
         return "network "
                 + network

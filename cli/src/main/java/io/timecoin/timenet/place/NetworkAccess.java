@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How programs reach a network: the result of {@code timenet up -o json}.
+ * A network's endpoints and credentials, as printed by {@code timenet up -o json}.
  *
  * @param chainId the genesis hash; absent until a joining network has fetched it
- * @param rpcUrl one node that runs, or the Service of all; absent while none runs
- * @param token opens JSON-RPC at that URL
- * @param consoleUrl includes the key for the console's buttons; local only
- * @param portForward the command that brings the Service's port to this machine; clusters only
- * @param masternodes each node that runs; local only
+ * @param rpcUrl a running node, or the RPC Service; absent while no node runs
+ * @param token authenticates JSON-RPC calls at that URL
+ * @param consoleUrl includes the key that authorizes changes; local only
+ * @param portForward the command that forwards the Service's port to this machine; clusters only
+ * @param masternodes each running node; local only
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NetworkAccess(

@@ -7,44 +7,44 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Where networks run: this machine, or a Kubernetes cluster. */
+/** A platform that runs networks: this machine or a Kubernetes cluster. */
 public interface Place extends AutoCloseable {
-    /** In words, after "on": {@code this machine}. */
+    /** Returns a name for messages, such as {@code this machine}. */
     String description();
 
-    /** The networks that are here, by name. */
+    /** Lists the networks, sorted by name. */
     List<PlacedNetwork> networks();
 
     /**
-     * Makes what a network needs and wants it to be as the file says; returns before it is.
+     * Creates or updates a network from a manifest, without waiting for it to become ready.
      *
-     * @param applied what the file says, checked, under the name that the network shall have
-     * @param source of it, for messages
-     * @throws CommandException if it cannot be; nothing of the network was changed then
+     * @param applied the validated manifest, with the network's final name
+     * @param source the manifest's origin, for messages
+     * @throws CommandException if the manifest is rejected; the network is then unchanged
      */
     PlacedNetwork bringUp(TimeNetwork applied, String source) throws IOException;
 
     /**
-     * What {@link #bringUp} would do with the same file; does nothing.
+     * Returns what {@link #bringUp} would do with this manifest, without changing anything.
      *
-     * @throws CommandException if it would refuse it, with every reason
+     * @throws CommandException listing every reason if the manifest would be rejected
      */
     ProposedChange propose(TimeNetwork applied, String source);
 
     /**
-     * Brings a network up that is here already, as it is wanted; returns before it is.
+     * Resumes an existing network with its stored spec, without waiting for it to become ready.
      *
      * @param name see {@link NetworkChoice}
-     * @return nothing if there is no such network
+     * @return empty if there is no such network
      */
     Optional<PlacedNetwork> resume(Optional<String> name) throws IOException;
 
-    /** Ends what only this command needed; networks go on. */
+    /** Releases this client's resources; networks keep running. */
     @Override
     void close();
 
     /**
-     * The network that a command means, see {@link NetworkChoice}.
+     * Selects a network as {@link NetworkChoice} describes.
      *
      * @throws CommandException if there is no such network
      */
@@ -53,7 +53,7 @@ public interface Place extends AutoCloseable {
         return named(all, choice(all).choose(name));
     }
 
-    /** The same; nothing if there is no such network. */
+    /** Like {@link #network}, but returns empty if there is no such network. */
     default Optional<PlacedNetwork> find(Optional<String> name) {
         List<PlacedNetwork> all = networks();
         return choice(all).find(name).map(chosen -> named(all, chosen));

@@ -16,32 +16,32 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A network as commands see it, wherever it runs. */
+/** The client through which commands read and change one network, on any platform. */
 public interface PlacedNetwork {
     String name();
 
-    /** Where what belongs to it is kept: a folder, or a namespace. */
+    /** Returns the network's folder or namespace. */
     String location();
 
-    /** What is wanted of it now, with the generation that counts the changes. */
+    /** Returns the current desired state, with its generation. */
     TimeNetwork desired();
 
-    /** What was seen of it last; an empty status before the first look. */
+    /** Returns the stored status, which is empty before the first reconcile. */
     TimeNetworkStatus status();
 
-    /** Whether the status says something about the network after this time. */
+    /** Whether the status reflects a poll after the given time. */
     boolean lookedAtSince(Instant time);
 
-    /** What the network would do to become like this, which the caller has checked. */
+    /** Plans the change to this desired state, which the caller has validated. */
     ChangePlan forecast(TimeNetwork wanted);
 
-    /** Lines {@code <time> <reason>: <message>} of what was decided, the oldest first. */
+    /** Returns the events as {@code <time> <reason>: <message>} lines, oldest first. */
     List<String> events();
 
-    /** Why nobody acts on the network any more; empty while somebody does. */
+    /** Returns why no supervisor or operator manages the network; empty while one does. */
     Optional<String> abandoned();
 
-    /** Where it stands, in one word for people. */
+    /** Returns the network's state as one word for display. */
     default String standing() {
         if (abandoned().isPresent()) {
             return started() == 0 ? "down" : "unsupervised";
@@ -49,66 +49,62 @@ public interface PlacedNetwork {
         return ResourceText.of(requireNonNullElse(status().phase(), Phase.PENDING));
     }
 
-    /** The status, or what still holds of it where nobody acts on the network any more. */
+    /** Returns the status, without its stale health data if the network is unmanaged. */
     default TimeNetworkStatus seen() {
         return abandoned().map(why -> StatusLines.lastSeen(status(), why)).orElseGet(this::status);
     }
 
-    /** How many of its masternodes have a process. */
+    /** Counts the masternodes that have a running process. */
     long started();
 
-    /** How many masternodes it has. */
+    /** Counts all masternodes. */
     long masternodes();
 
-    /** Whether no person has stopped a masternode of it. */
+    /** Whether no masternode has been stopped manually. */
     boolean whole();
 
-    /** Its masternodes now, one a row. */
+    /** Returns a table with the current state of each masternode. */
     Table table();
 
-    /** Options by which other commands mean this network, each after a space: {@code  -n testnet}. */
+    /** Returns the options that select this network, each with a leading space: {@code -n testnet}. */
     String arguments();
 
-    /** What to look at next, as one line for people. */
+    /** Returns suggested next commands for the user. */
     String hint();
 
-    /** Its endpoints and credentials now. */
+    /** Returns the current endpoints and credentials. */
     NetworkAccess access();
 
-    /** Makes an image known where the network runs; builds it if it can. */
+    /** Makes an image available on the network's platform, building it if possible. */
     void require(ImageReference image);
 
-    /** Whether an image is known to be missing where the network runs. */
+    /** Whether an image is known to be missing on the network's platform. */
     boolean lacks(ImageReference image);
 
-    /** Wants the network to be like this; the caller has checked it. */
+    /** Stores a new desired state, which the caller has validated. */
     void change(TimeNetwork wanted) throws IOException;
 
     /** Sets one annotation of the network. */
     void annotate(String key, String value) throws IOException;
 
     /**
-     * Shows the log of a masternode.
+     * Prints a masternode's log.
      *
-     * @param follow whether to go on with what is added, until the command is interrupted
+     * @param follow whether to keep printing new lines until the command is interrupted
      */
     void showLog(String masternode, boolean follow) throws IOException, InterruptedException;
 
-    /**
-     * The coins of a test network and the nodes that move them.
-     *
-     * @return to be closed
-     */
+    /** Returns the funds of a test network. The caller must close them. */
     Funds funds();
 
-    /** Its nodes that run now; to be closed. */
+    /** Returns the running nodes. The caller must close the result. */
     RunningNodes nodes();
 
     /**
-     * Takes the network down and waits for it.
+     * Stops the network and waits until it is down.
      *
-     * @param data whether to remove its chain and its keys too
-     * @return what became of it, for people
+     * @param data whether to delete its chain data and keys too
+     * @return a message that describes the result
      */
     String takeDown(boolean data) throws InterruptedException;
 }

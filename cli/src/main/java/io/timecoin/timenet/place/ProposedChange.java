@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What a file would change.
+ * The effect that applying a manifest would have.
  *
- * @param network its name
- * @param isNew whether there is no such network yet
- * @param fields of the spec that change, each with both values
- * @param plan what the network would do
+ * @param network the network's name
+ * @param isNew whether the network does not exist yet
+ * @param fields the spec fields that change, each with its old and new value
+ * @param plan the resulting rollout and scaling steps
  */
 public record ProposedChange(String network, boolean isNew, List<String> fields, ChangePlan plan) {
     public ProposedChange {
@@ -23,9 +23,9 @@ public record ProposedChange(String network, boolean isNew, List<String> fields,
     }
 
     /**
-     * The change from what is wanted now.
+     * Compares the current desired state with a new one.
      *
-     * @param known nothing for a new network
+     * @param known the current desired state; empty for a new network
      */
     public static ProposedChange of(
             Optional<TimeNetwork> known, TimeNetwork wanted, ChangePlan plan) {
@@ -34,7 +34,6 @@ public record ProposedChange(String network, boolean isNew, List<String> fields,
         return new ProposedChange(wanted.getMetadata().getName(), known.isEmpty(), fields, plan);
     }
 
-    /** Whether anything would be different afterwards. */
     public boolean hasChanges() {
         return isNew || !fields.isEmpty() || plan.hasChanges();
     }

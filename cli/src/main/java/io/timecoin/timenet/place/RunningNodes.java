@@ -3,13 +3,13 @@ package io.timecoin.timenet.place;
 import io.timecoin.api.NodeAccess;
 import java.util.List;
 
-/** Administrative access to the nodes of a network that run, ready or not. */
+/** Provides administrative RPC access to a network's running nodes, whether or not they are ready. */
 @FunctionalInterface
 public interface RunningNodes extends AutoCloseable {
 
     List<NodeAccess> access();
 
-    /** Ends what was opened to reach them. */
+    /** Closes any port forwards. */
     @Override
     default void close() {}
 }

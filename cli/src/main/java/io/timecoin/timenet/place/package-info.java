@@ -1,4 +1,4 @@
-/** What commands need of wherever networks run: this machine, or a Kubernetes cluster. */
+/** The interfaces through which commands manage networks locally or on Kubernetes, and manifest loading. */
 @NullMarked
 package io.timecoin.timenet.place;
 

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The statements and signatures that the survivors have made so far. Several owners pass it around as a file, which
- * holds no secret and needs no trust: every node verifies all of it.
+ * Collects the survivors' statements and signatures. Owners exchange them in a file, which holds no secrets and need
+ * not be trusted: every node verifies all of it.
  */
 final class Exchange {
 
@@ -33,7 +33,7 @@ final class Exchange {
     private final Map<NodeId, SignedStatement> statements = new TreeMap<>();
     private final Map<NodeId, RecoverySignature> signatures = new TreeMap<>();
 
-    /** Whether a record was refused, so that no survivor's earlier statement will do. */
+    /** Whether a record was refused, which invalidates all earlier statements. */
     private boolean renewed;
 
     /** The JSON of the file, in hex. The statements are the lines of one record, which may still lack some. */
@@ -90,7 +90,7 @@ final class Exchange {
         }
     }
 
-    /** A different statement makes another record, for which no earlier signature counts. */
+    /** A changed statement changes the record, which invalidates all earlier signatures. */
     void add(SignedStatement statement) {
         SignedStatement before =
                 statements.put(NodeId.of(statement.statement().author()), shared.share(statement));

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** The owner's nodes that answer. Every recovery call may be repeated, so temporary failures are retried. */
+/** Calls the owner's responding nodes. Recovery calls are idempotent, so temporary failures are retried. */
 final class OwnNodes implements AutoCloseable {
 
     /** How long a node may be busy, restarting or fetching the last blocks. */
@@ -76,12 +76,12 @@ final class OwnNodes implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** What the nodes said when they were first asked. */
+    /** Returns the statuses from the initial poll. */
     List<NodeStatus> found() {
         return List.copyOf(found);
     }
 
-    /** What one of them says now; empty if it does not answer. */
+    /** Polls one node's status; empty if it does not respond. */
     Optional<NodeStatus> status(Voter voter) {
         return status(client(voter).node());
     }
@@ -106,7 +106,7 @@ final class OwnNodes implements AutoCloseable {
         return ask(voter, node -> node.call(call));
     }
 
-    /** Sends a record, and makes the call that takes it. */
+    /** Stages a record on the node, then issues the call that uses it. */
     <T> T call(Voter voter, RecoveryRecord record, Call<T> call) throws InterruptedException {
         return ask(
                 voter,

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a recovery keeps and risks, for the owner who decides on it.
+ * Summarizes what a recovery keeps and risks, so that the owner can decide on it.
  *
- * @param plan empty while a survivor's statement is missing; then only the current voters can be counted
+ * @param plan empty while a survivor's statement is missing; only the current voters can then be counted
  */
 record Prognosis(Voters voters, List<Voter> lost, Optional<RecoveryPlan> plan) {
 
-    /** Transactions named in one line. */
+    /** The maximum number of transaction IDs in one line. */
     private static final int NAMED = 5;
 
     List<Voter> survivors() {

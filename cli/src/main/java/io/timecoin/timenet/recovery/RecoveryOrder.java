@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an owner asks of a recovery.
+ * The owner's options for a recovery.
  *
- * @param lost names or node IDs of the voters that are gone for good; a dry run assumes the silent ones if there are none
- * @param image to which the survivors are upgraded first
- * @param file in which several owners collect statements and signatures
+ * @param lost names or node IDs of the permanently lost voters; if empty, a dry run assumes the silent ones
+ * @param image the image to upgrade the survivors to first
+ * @param file the file in which several owners collect statements and signatures
  * @param acceptLoss whether blocks and final payments may be lost
- * @param confirmed whether to go on without asking
- * @param timeout for the first block after the recovery
+ * @param confirmed whether to skip the confirmation prompt
+ * @param timeout the wait for the first block after the recovery
  */
 public record RecoveryOrder(
         List<String> lost,

@@ -160,7 +160,7 @@ public final class RecoveryRun {
         return own;
     }
 
-    /** The recovery that an earlier run has committed: the voters that it gave up are gone, and the rest has a quorum. */
+    /** Returns the recovery that an earlier run committed, if the lost voters are gone and a quorum exists. */
     private Optional<RecoveryId> finished(OwnNodes nodes, Voters voters)
             throws InterruptedException {
         Optional<RecoveryId> newest = Optional.empty();
@@ -202,7 +202,7 @@ public final class RecoveryRun {
                                 : "these are silent: " + voters.arguments(silent)));
     }
 
-    /** Whether every own voter runs a release that can recover. Only a dry run goes on without that. */
+    /** Whether all of the owner's voters run a release that can recover. Otherwise only a dry run continues. */
     private boolean canRecover(OwnNodes nodes, Voters voters) throws InterruptedException {
         for (Voter voter : own(voters)) {
             if (nodes.state(voter).isEmpty()) {
@@ -315,7 +315,7 @@ public final class RecoveryRun {
                     nodes.call(voter, exchange.record(), RecoveryCalls.sign(order.acceptLoss())));
             terminal.say(voter.label() + " has signed the record");
         }
-        // Before the signatures leave: with them, any owner can complete the recovery.
+        // Accept before sharing the signatures: with them, any owner can complete the recovery.
         target.accept(id, names(prognosis.lost()));
         if (handOn(
                 exchange,
@@ -330,7 +330,7 @@ public final class RecoveryRun {
         }
     }
 
-    /** Saves the file, and returns whether nobody is missing. */
+    /** Saves the file, and returns whether every survivor has contributed. */
     private boolean handOn(Exchange exchange, String what, List<Voter> missing) {
         exchange.save();
         if (!missing.isEmpty()) {

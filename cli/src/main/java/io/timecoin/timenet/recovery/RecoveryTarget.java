@@ -7,26 +7,26 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** The owner's nodes, and whatever manages them. */
+/** The owner's nodes in a recovery, whether managed by a TimeNetwork or run by hand. */
 public interface RecoveryTarget {
 
-    /** The nodes that run now; to be closed. */
+    /** Returns the running nodes. The caller must close the result. */
     RunningNodes nodes();
 
     /**
-     * Brings the surviving nodes to an image, and returns when they run it.
+     * Upgrades the surviving nodes to an image, and waits until they run it.
      *
-     * @param lost the names of the lost voters by their node IDs
+     * @param lost the names of the lost voters by node ID
      */
     void upgrade(String image, Map<NodeId, String> lost) throws IOException, InterruptedException;
 
     /**
-     * Makes the recovery part of the nodes' configuration, and gives up those of the lost voters that were the owner's.
+     * Adds the recovery to the nodes' configuration, and removes the owner's lost voters from it.
      *
-     * @param lost the names of the lost voters by their node IDs
+     * @param lost the names of the lost voters by node ID
      */
     void accept(RecoveryId id, Map<NodeId, String> lost) throws IOException;
 
-    /** What the owner still has to do after a recovery, a sentence each. */
+    /** Returns the owner's remaining tasks after a recovery. */
     List<String> nextSteps(RecoveryId id);
 }

@@ -7,7 +7,7 @@ import io.timecoin.node.chain.Block;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Keeps what many survivors state in memory only once: a full mempool of each would not fit the heap. */
+/** Deduplicates the contents of survivors' statements: a full mempool for each would not fit in the heap. */
 final class SharedPayments {
     private final Map<Statement.Locked, Statement.Locked> locks = new HashMap<>();
     private final Map<Block, Block> blocks = new HashMap<>();
@@ -17,7 +17,7 @@ final class SharedPayments {
         return new SignedStatement(share(signed.statement()), signed.signature());
     }
 
-    /** An equal statement. */
+    /** Returns an equal statement that shares its parts with earlier ones. */
     Statement share(Statement statement) {
         return new Statement(
                 statement.author(),

@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 /** A masternode with a seat, as the owner's nodes see it. */
 record Voter(NodeId id, String name, Reach reach) {
 
-    /** Hex digits by which people name a node ID. */
+    /** The number of hex digits in an abbreviated node ID. */
     static final int SHORT_ID = 12;
 
-    /** How close a voter is to the owner. */
+    /** A voter's reachability from the owner's nodes. */
     enum Reach {
         /** It is one of the owner's nodes, and answers. */
         HERE,

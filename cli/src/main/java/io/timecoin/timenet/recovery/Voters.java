@@ -20,10 +20,10 @@ record Voters(NodeStatus head, List<Voter> all) {
     /** A shorter prefix of a node ID could match by accident. */
     private static final int MIN_PREFIX = 8;
 
-    /** Beyond two intervals: several rounds with dead leaders. */
+    /** The allowed delay beyond two block intervals: several rounds with failed leaders. */
     private static final Duration OVERDUE = Duration.ofMinutes(1);
 
-    /** @param own at least one */
+    /** Derives the voters from the statuses of the owner's nodes, of which there must be at least one. */
     static Voters of(List<NodeStatus> own) {
         NodeStatus head =
                 Collections.max(own, Comparator.comparingLong(status -> status.chain().height()));
@@ -67,7 +67,7 @@ record Voters(NodeStatus head, List<Voter> all) {
         return all.size() - those(Voter.Reach.SILENT).size() >= quorum();
     }
 
-    /** Whether a quorum is there, blocks come and payments are approved. */
+    /** Whether a quorum is connected, blocks are produced and payments are approved. */
     boolean isHealthy(Duration blockInterval, Instant now) {
         Instant oldest = now.minus(blockInterval.multipliedBy(2)).minus(OVERDUE);
         return hasQuorum()
@@ -80,16 +80,16 @@ record Voters(NodeStatus head, List<Voter> all) {
         return head.seats().set() > 0 && !head.seats().quorumTookOver();
     }
 
-    /** Whether a name or ID means a voter that can be given up. */
+    /** Whether a name or ID matches a voter that can be declared lost. */
     boolean knows(String name) {
         return matching(name).stream().anyMatch(voter -> voter.reach() != Voter.Reach.HERE);
     }
 
     /**
-     * The voters that an owner gives up.
+     * Resolves the voters that the owner declares lost.
      *
-     * @param names each a name, or a node ID or its beginning
-     * @throws CommandException if one does not mean exactly one voter that is not running here
+     * @param names names, node IDs or node ID prefixes
+     * @throws CommandException unless each matches exactly one voter that is not running here
      */
     List<Voter> lost(List<String> names) {
         return names.stream().map(this::lost).distinct().toList();
@@ -125,7 +125,7 @@ record Voters(NodeStatus head, List<Voter> all) {
                 .toList();
     }
 
-    /** The value of {@code --lost} that means these voters. */
+    /** Returns the {@code --lost} value that selects these voters. */
     String arguments(List<Voter> lost) {
         return lost.stream()
                 .map(voter -> matching(voter.name()).size() == 1 ? voter.name() : voter.shortId())

@@ -1,4 +1,4 @@
-/** Recovery from a lost quorum: who survives, what is at risk, and the steps with the surviving nodes. */
+/** Recovers a chain from a lost quorum: finds the survivors, assesses the risk, and drives their nodes. */
 @NullMarked
 package io.timecoin.timenet.recovery;
 

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A network as one self-contained Compose file, with a container for each masternode.
+ * Renders a network as one self-contained Compose file, with a container for each masternode.
  *
  * <p>Keys and settings are inline {@code configs}: unlike bind mounts, they do not depend on the host's users, and they
  * work with a remote daemon.
@@ -65,10 +65,10 @@ public final class ComposeProject {
     }
 
     /**
-     * The file of a new chain. On Testnet it has the known token and accounts; on Mainnet a random token and no accounts.
+     * Renders a new chain. Testnet gets the well-known token and accounts; Mainnet a random token and no accounts.
      *
-     * @param ports where RPC is published on loopback; without them, Docker chooses
-     * @throws CommandException if the manifest needs what Compose lacks
+     * @param ports the loopback ports for RPC; if empty, Docker chooses
+     * @throws CommandException if the manifest uses features that Compose lacks
      */
     public static String render(
             TimeNetwork network, String source, Optional<PortBlock> ports, Instant now)

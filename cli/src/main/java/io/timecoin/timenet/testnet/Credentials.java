@@ -16,7 +16,7 @@ import java.util.Map;
 /**
  * The secrets of a test network.
  *
- * @param token opens JSON-RPC, the control API and the console's buttons
+ * @param token authorizes JSON-RPC, the control API and changes in the console
  * @param phrase the recovery phrase of the funded accounts
  */
 record Credentials(String token, Mnemonic phrase) {
@@ -70,7 +70,7 @@ record Credentials(String token, Mnemonic phrase) {
         };
     }
 
-    /** Never the secrets: records end up in logs. */
+    /** Omits the secrets, so that they never reach a log. */
     @Override
     public String toString() {
         return "Credentials";

@@ -64,7 +64,7 @@ final class RpcGateway implements AutoCloseable {
         }
     }
 
-    /** Passes on the end of the client's stream too, after which the node answers and closes. */
+    /** Also forwards the client's end of stream, after which the node responds and closes. */
     private static void sendRequests(Socket client, Socket node) {
         try {
             try {

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The network in the container: its masternodes and its console. Safe for use by several threads. */
+/** Runs the masternodes and the console in the testnet container. Thread-safe. */
 final class Testnet {
     /** Far above a start on a busy machine, which takes seconds. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
@@ -48,10 +48,10 @@ final class Testnet {
     private volatile Optional<String> serving = Optional.empty();
 
     /**
-     * A masternode as it was just measured.
+     * The result of polling one masternode.
      *
-     * @param stopped whether it is meant to be down
-     * @param reason why it is not ready; empty if it is
+     * @param stopped whether it is intentionally down
+     * @param reason why it is not ready; empty if it is ready
      */
     record NodeState(String name, boolean stopped, boolean ready, long height, String reason) {}
 
@@ -126,12 +126,12 @@ final class Testnet {
         }
     }
 
-    /** Ends a masternode as a power failure would, and keeps it down. */
+    /** Kills a masternode to simulate a power failure, and keeps it down. */
     void kill(String masternode) {
         NodeFolder node = network().masternode(masternode);
         node.setStopped(true);
         NodeProcesses.kill(node);
-        // Not a crash for the supervisor, whose backoff would delay the next start.
+        // Record a requested stop, or the supervisor's crash backoff would delay the next start.
         node.process()
                 .ifPresent(
                         process -> node.recordProcess(process.stopping(machine.clock().instant())));

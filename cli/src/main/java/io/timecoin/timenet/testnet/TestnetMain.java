@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The program of the {@code time-testnet} container. */
+/** The entry point of the {@code time-testnet} container. */
 public final class TestnetMain {
     private static final Logger LOG = LoggerFactory.getLogger(TestnetMain.class);
 

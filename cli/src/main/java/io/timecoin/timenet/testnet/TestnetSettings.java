@@ -26,11 +26,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the container is asked to run.
+ * The testnet container's settings, from environment variables or a mounted manifest.
  *
- * @param network with the bundled node and the funded accounts
- * @param consoleHosts names under which the console answers, besides localhost and IP addresses
- * @param source where the network is described, for errors
+ * @param network the network, with the bundled node image and the funded accounts
+ * @param consoleHosts host names that the console accepts, besides localhost and IP addresses
+ * @param source the origin of the network's description, for error messages
  */
 record TestnetSettings(
         TimeNetwork network, Credentials credentials, Set<String> consoleHosts, String source) {
@@ -45,7 +45,7 @@ record TestnetSettings(
 
     private static final List<String> TIERS = List.of("Gold", "Silver", "Bronze", "Free");
 
-    /** What a node accepts as a token, and an HTTP header carries unchanged. */
+    /** Tokens that a node accepts and that an HTTP header carries unchanged. */
     private static final Pattern VALID_TOKEN = Pattern.compile("[A-Za-z0-9._~+/=-]{16,256}");
 
     /** As in a TimeNetwork. */

@@ -1,4 +1,4 @@
-/** Test networks for other people's tests: the program of the {@code time-testnet} container, and Compose projects. */
+/** Test networks for application developers: the {@code time-testnet} container's program, and Compose projects. */
 @NullMarked
 package io.timecoin.timenet.testnet;
 
