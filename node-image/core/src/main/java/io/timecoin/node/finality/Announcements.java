@@ -12,7 +12,7 @@ import io.timecoin.node.finality.pool.Outputs;
 import io.timecoin.node.finality.pool.PendingTransaction;
 import io.timecoin.node.step.Step;
 
-/** Tells subscribers what becomes of transactions, and of the outputs that they spend and make. */
+/** Notifies subscribers of state changes of transactions and of the outputs they spend and create. */
 final class Announcements {
     private final FinalityChain chain;
     private final Outputs outputs;
@@ -47,7 +47,7 @@ final class Announcements {
         tellInputs(transaction, spent);
     }
 
-    /** It is in the pool no more. */
+    /** Reports that the transaction was dropped from the mempool, and the resulting state of its inputs. */
     void dropped(PendingTransaction pending, String reason) {
         tell(new FinalityNotice.Dropped(pending.transaction(), reason));
         for (OutPoint outpoint : pending.transaction().spends()) {

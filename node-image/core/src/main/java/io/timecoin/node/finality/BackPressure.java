@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Tracks for how long the mempool has refused new payments as BUSY. */
+/** Tracks how long the mempool has been rejecting new payments as BUSY. */
 final class BackPressure {
-    /** At peak load the mempool is busy before every block; that is no outage until it has lasted this long. */
+    /** At peak load the mempool is busy before every block, so only a longer period counts as an outage. */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(10);
 
     private final FinalityChain chain;
@@ -40,12 +40,12 @@ final class BackPressure {
                         && !now.isBefore(refusingSince.get().plus(REPORTED_AFTER));
     }
 
-    /** When approvals were last paused until a block makes room. */
+    /** Returns when approvals were last paused to wait for a block. */
     Instant lastPause() {
         return lastPause;
     }
 
-    /** Present while the refusals last, as a part of a sentence about the node. */
+    /** Describes a sustained rejection of payments, as a sentence fragment about the node; otherwise empty. */
     Optional<String> obstacle() {
         PoolSize size = pool.size();
         return isReported

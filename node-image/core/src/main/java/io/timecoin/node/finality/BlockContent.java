@@ -4,10 +4,10 @@ import io.timecoin.node.chain.Transaction;
 import java.util.List;
 
 /**
- * What the next block is to carry.
+ * The transactions selected for the next block.
  *
- * @param transactions each after those that it builds upon
- * @param fees of all together, in units of 10^-8 TIME
+ * @param transactions in dependency order, parents first
+ * @param fees total fees, in units of 10^-8 TIME
  */
 public record BlockContent(List<Transaction> transactions, long fees) {
     public BlockContent {

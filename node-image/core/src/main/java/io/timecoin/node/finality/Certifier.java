@@ -19,7 +19,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** Moves a mempool transaction through its {@link PendingState}s, and out of the mempool. */
+/** Moves a mempool transaction through its {@link PendingState}s and removes it from the mempool. */
 final class Certifier {
     private final FinalityChain chain;
     private final TransactionRules rules;
@@ -52,14 +52,14 @@ final class Certifier {
         this.step = step;
     }
 
-    /** Transactions made final since the process started. */
+    /** Returns the number of transactions finalized since the process started. */
     long finalized() {
         return finalized;
     }
 
     /**
-     * Takes a transaction as far as it can go now, and then the descendants that waited for it. A loop and no recursion:
-     * a chain may be as long as the mempool.
+     * Advances a transaction as far as possible, then the descendants that were waiting for it. This is iterative
+     * because a chain of transactions can be as long as the mempool.
      */
     void advance(PendingTransaction first) {
         Deque<PendingTransaction> open = new ArrayDeque<>(1);
@@ -75,7 +75,7 @@ final class Certifier {
         }
     }
 
-    /** A block carries the transaction. */
+    /** Removes a transaction from the mempool without notifying subscribers. */
     void forget(PendingTransaction pending) {
         pool.remove(pending);
         approvals.forget(pending.txid());

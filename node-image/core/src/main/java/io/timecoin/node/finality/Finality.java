@@ -46,18 +46,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Makes transactions final before any block (consensus.md, Finality): each masternode approves at most one transaction
- * for an output, ever, and a quorum of approvals is a certificate. Any two quorums share an honest masternode, so no
- * output has two; and blocks carry certified transactions only, so no block contradicts one.
+ * State machine that finalizes transactions before they are in a block (consensus.md, Finality). Each masternode
+ * approves at most one transaction per output, ever, and a quorum of approvals is a certificate. Any two quorums share
+ * an honest masternode, so no output has two certificates, and blocks contain only certified transactions.
  *
- * <p>It has no clock and does no input or output: {@link #step} takes an event and returns what is to be done, in
- * order.
+ * <p>It has no clock and does no I/O: {@link #step} takes an event and returns the effects to perform, in order.
  */
 public final class Finality {
-    /** What is in no block is looked at so often. */
+    /** Interval at which pending transactions are checked for rebroadcast and expiry. */
     private static final Duration RESEND_EVERY = Duration.ofSeconds(2);
 
-    /** Transactions of about three full blocks: what is still said about them needs no answer. */
+    /** Number of confirmed txids to remember (about three full blocks), so that late messages can be ignored. */
     private static final int RECENT = 40_000;
 
     private final FinalityChain chain;
@@ -84,7 +83,7 @@ public final class Finality {
     private final BackPressure backPressure;
     private long set;
 
-    /** @param own with the key of this node, if it is a masternode */
+    /** @param own this node's signer, if it is a masternode */
     public Finality(
             FinalityChain chain,
             TransactionRules rules,
@@ -122,7 +121,7 @@ public final class Finality {
                 new Certifier(chain, rules, pool, orphans, outputs, approvals, certificates, step);
     }
 
-    /** Takes an event and returns what follows from it, to be done in this order. */
+    /** Handles an event and returns the effects to perform, in order. */
     public List<FinalityEffect> step(FinalityEvent event, Instant time) {
         step.begin(time);
         switch (event) {
@@ -150,32 +149,32 @@ public final class Finality {
         return step.end();
     }
 
-    /** What is in no block yet: for the next one, for those who vote for it, and for those who ask. */
+    /** Returns a read-only view of the mempool, for building blocks, voting on them and answering queries. */
     public PoolView contents() {
         return contents;
     }
 
-    /** Whether the current set has certified a transaction that is in no block yet. */
+    /** Whether the current voter set has certified this mempool transaction. */
     public boolean isCertified(Hash txid) {
         return pool.find(txid).filter(PendingTransaction::isCertified).isPresent();
     }
 
-    /** Whether the form, the owners and the signatures of this transaction have been checked. */
+    /** Whether the structure, input ownership and signatures of this transaction have been verified. */
     public boolean isChecked(Hash txid) {
         return pool.find(txid).filter(pending -> !(pending.state() instanceof Waiting)).isPresent();
     }
 
-    /** What this node has locked in a set that is over, for a masternode that asks. */
+    /** Returns this node's lock report for an ended voter set, to answer a masternode's request. */
     public List<LockReport> reportOf(long wanted) {
         return handover.reportOf(wanted);
     }
 
-    /** Whether the key may ask for the report about a set: it has voted in that one or a later one. */
+    /** Whether the key may request the report for a set, that is, it was a voter in that set or a later one. */
     public boolean mayRequestReport(long wanted, PublicKey key) {
         return handover.mayRequest(wanted, key);
     }
 
-    /** Asks a voter whose answer has brought payments of its report for the next ones. */
+    /** Requests the next missing payments from a voter whose last response supplied some of its report. */
     public List<FinalityEffect> askForReported(PublicKey voter) {
         return handover.nextRequests(voter);
     }
@@ -185,42 +184,42 @@ public final class Finality {
         return handover.isComplete();
     }
 
-    /** The newest set for which this node has completed the lock handover. */
+    /** Returns the latest voter set for which this node has completed the lock handover. */
     public long adoptedSet() {
         return handover.adopted();
     }
 
-    /** The transactions for which this node holds locks and that no block has decided, sorted by txid and read on demand. */
+    /** Lazily returns this node's locked transactions that no block has decided, sorted by txid. */
     public Stream<Transaction> lockedTransactions() {
         return handover.lockedTransactions();
     }
 
-    /** This node's newest approvals, for a masternode that has just connected and may have missed those payments. */
+    /** Returns this node's latest approvals, for a newly connected masternode that may have missed them. */
     public List<ApprovalBatch> newestApprovals() {
         return approvals.newest(early.share());
     }
 
-    /** Asks for transactions that others approve and this node lacks, if there are any. */
+    /** Returns a request for transactions that others have approved and this node lacks, if there are any. */
     public Optional<FinalityEffect> askForUnknown() {
         return early.question(early.unknown(Rebroadcaster.LIMIT), own.map(Signer::publicKey));
     }
 
-    /** Why this masternode approves no payments now, as a part of a sentence about it. */
+    /** Returns why this masternode currently approves no payments, as a sentence fragment about it. */
     public Optional<String> obstacle() {
         return handover.obstacle().or(backPressure::obstacle);
     }
 
-    /** The state of an output that exists and is in no block's inputs; nothing for others. */
+    /** Returns the state of an output, or empty if it does not exist or a block has spent it. */
     public Optional<UtxoState> state(OutPoint outpoint) {
         return outputs.state(outpoint);
     }
 
-    /** Transactions made final since the process started. */
+    /** Returns the number of transactions finalized since the process started. */
     public long finalized() {
         return certifier.finalized();
     }
 
-    /** How much is in no block yet. */
+    /** Returns the size of the mempool. */
     public PoolSize size() {
         return pool.size();
     }
@@ -290,7 +289,7 @@ public final class Finality {
         if (origin != PaymentSource.STORE) {
             announcements.accepted(pending);
         } else if (pending.isCertificateStored()) {
-            // Its locks are on disk too: a restart with a full mempool rewrites nothing.
+            // Its locks are on disk too, so a restart with a full mempool rewrites nothing.
             pending.approve();
         }
         certifier.advance(pending);
@@ -303,7 +302,7 @@ public final class Finality {
                 .forEach(rival -> certifier.drop(rival, "a quorum has approved " + txid));
     }
 
-    /** The set before has approved it, or may have: so the next one does. */
+    /** Readmits a transaction that the previous set approved or may have approved, so the new set approves it. */
     private void readmit(Transaction transaction) {
         Hash txid = transaction.txid();
         dropRivals(transaction, txid);
@@ -340,7 +339,7 @@ public final class Finality {
         }
     }
 
-    /** A certificate decides between rivals, whichever came first. */
+    /** Handles a peer's certificate. It decides between conflicting transactions, whichever arrived first. */
     private void shown(FinalityCertificate certificate, Optional<Transaction> transaction) {
         Hash txid = certificate.txid();
         if (confirmed.contains(txid)) {
@@ -378,7 +377,7 @@ public final class Finality {
             announcements.confirmed(transaction, block);
         }
         handover.committed(block);
-        // First of all: no approval of the set before may be counted in the next one.
+        // Switch sets first: no approval from the previous set may count in the new one.
         if (chain.set() != set) {
             beginSet();
         }
@@ -389,7 +388,7 @@ public final class Finality {
         }
     }
 
-    /** Approvals count in one set only: what is in no block needs those of the next. */
+    /** Starts a new voter set. Approvals are valid in one set only, so pending transactions need new ones. */
     private void beginSet() {
         set = chain.set();
         early.clear();

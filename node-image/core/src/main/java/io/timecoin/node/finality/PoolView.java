@@ -16,15 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What is in no block yet, as it stands when it is asked; by the thread that owns {@link Finality}. */
+/** Live, read-only view of the mempool. Only the thread that owns {@link Finality} may use it. */
 public final class PoolView {
-    /** A leader includes certificates that it has known for so long: by then the others have them too. */
+    /** A leader includes only certificates at least this old, by which time the other voters have them too. */
     private static final Duration INCLUDE_AFTER = Duration.ofSeconds(1);
 
     /**
-     * What a node can tell others of a transaction.
+     * A transaction that this node can serve to peers.
      *
-     * @param certificate the newest that it has
+     * @param certificate its latest known certificate
      */
     public record Known(Transaction transaction, Optional<FinalityCertificate> certificate) {}
 
@@ -42,12 +42,13 @@ public final class PoolView {
     }
 
     /**
-     * What the next block is to carry: certificates known for a second, oldest first, so parents come before children.
+     * Selects the transactions for the next block: those certified at least a second ago, oldest first, so that parents
+     * precede children.
      *
-     * @param budget bytes of all together, in binary form. The oldest goes in whatever its size, or it would hold up all
-     *     others for ever
-     * @param longChains whether all masternodes accept more than {@link Pool#MAX_ANCESTORS} ancestors; if not, transactions
-     *     with more wait for a later block
+     * @param budget total serialized size in bytes. The oldest transaction is included whatever its size, or it would
+     *     block all others forever
+     * @param longChains whether all masternodes accept more than {@link Pool#MAX_ANCESTORS} ancestors; if not,
+     *     transactions with more wait for a later block
      */
     public BlockContent includable(Instant time, long budget, boolean longChains) {
         List<Transaction> transactions = new ArrayList<>();
@@ -75,7 +76,7 @@ public final class PoolView {
                 .isPresent();
     }
 
-    /** The spends of a block for which this node has no certificate: it may not vote for the block before it has. */
+    /** Returns the block's transactions for which this node has no certificate; it needs them all to vote. */
     public List<Hash> uncertified(Block block) {
         return block.transactions().stream()
                 .skip(1)
@@ -84,22 +85,22 @@ public final class PoolView {
                 .toList();
     }
 
-    /** Where a transaction stands. */
+    /** Returns the status of a mempool transaction. */
     public Optional<PendingView> pending(Hash txid) {
         return pool.find(txid).map(this::view);
     }
 
-    /** All transactions, in the order of their arrival. */
+    /** Returns all mempool transactions in arrival order. */
     public List<PendingView> pending() {
         return pool.all().stream().map(this::view).toList();
     }
 
-    /** The certificate of a transaction, as far as this node keeps it; of one that is in a block, too. */
+    /** Returns the stored certificate of a transaction, which may already be in a block. */
     public Optional<FinalityCertificate> certificate(Hash txid) {
         return certificates.find(txid);
     }
 
-    /** A transaction that this node can show, also where it has given it up. */
+    /** Returns a transaction from the mempool or, if it was locked and then dropped, from the store. */
     public Optional<Known> known(Hash txid) {
         return pool.find(txid)
                 .map(PendingTransaction::transaction)

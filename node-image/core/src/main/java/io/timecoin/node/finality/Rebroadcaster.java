@@ -17,35 +17,35 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Sends what is in no block again by and by, and gives up what waited too long. */
+/** Periodically rebroadcasts pending transactions and their certificates, and finds the ones that have expired. */
 final class Rebroadcaster {
-    /** An approval is sent again after this time; till then the block that carries its transaction may come. */
+    /** Delay before an approval is resent; the block that contains its transaction may arrive in the meantime. */
     private static final Duration AFTER = Duration.ofSeconds(4);
 
     /**
-     * A transaction without a certificate is given up after this time; its locks stay, and it may come again. The time starts
-     * again while approvals are paused, which may last a whole block interval.
+     * An uncertified transaction expires after this time; its locks remain and it can be resubmitted. The timeout
+     * restarts while approvals are paused, which can last a whole block interval.
      */
     private static final Duration EXPIRES_AFTER = Duration.ofMinutes(10);
 
-    /** A transaction of whose inputs nothing is known is given up after this time. */
+    /** An orphan transaction expires after this time. */
     private static final Duration ORPHANED_FOR = Duration.ofSeconds(30);
 
-    /** Transactions sent or asked for again at once: what is left over follows two seconds later. */
+    /** Maximum number of transactions resent or requested per round; the rest follow two seconds later. */
     static final int LIMIT = 500;
 
-    /** Bytes of the transactions that are sent again at once: votes must not queue behind them. */
+    /** Maximum bytes of transactions resent per round, so that votes do not queue behind them. */
     private static final long LIMIT_BYTES = TransactionRules.MAX_BYTES;
 
     /**
-     * Approvals of certified transactions that all masternodes together repeat at once. They only tell a node that was away
-     * what it lacks, and continue for the whole block interval, so their traffic must not grow with the set.
+     * Approvals of certified transactions that all masternodes together resend per round. They only show a returning
+     * node what it lacks, and last the whole block interval, so their traffic must not grow with the set.
      */
     private static final int CERTIFIED_AT_ONCE = 2_000;
 
     /**
-     * Certificates of sets that are over, shown at once. Each takes some ten times as much as its transaction, after a change of
-     * the set all that is pending may have one, and only few of them decide anything: enough to get around, and no more.
+     * Maximum certificates of ended sets sent per round. Each is about ten times the size of its transaction, every
+     * pending transaction may have one after a set change, and few of them resolve a conflict.
      */
     private static final int SHOWN_AT_ONCE = 16;
 
@@ -69,7 +69,7 @@ final class Rebroadcaster {
     }
 
     /**
-     * Those that waited too long.
+     * Returns the transactions that have expired.
      *
      * @param lastPause when approvals were last paused
      */
@@ -78,11 +78,11 @@ final class Rebroadcaster {
     }
 
     /**
-     * Passes on the uncertified transactions of which nothing was sent lately. They have a quota of their own: the certified
-     * ones of ten minutes would keep them waiting for a minute.
+     * Relays uncertified transactions that have not been sent recently. They have their own quota, because ten minutes
+     * of certified transactions would delay them by a minute.
      *
-     * @param due takes each of them
-     * @return the transactions whose approval by this node is to be repeated, some certified ones among them
+     * @param due called for each relayed transaction
+     * @return the transactions, including some certified ones, whose approval this node should resend
      */
     List<Hash> relay(Consumer<PendingTransaction> due) {
         int share = Math.clamp(CERTIFIED_AT_ONCE / chain.members().size(), 1, LIMIT);
@@ -104,7 +104,7 @@ final class Rebroadcaster {
         return approved;
     }
 
-    /** Shows certificates of sets that are over to whoever may lack them, in turn. */
+    /** Broadcasts certificates of ended sets to peers that may lack them, least recently sent first. */
     void showOldCertificates() {
         withinLimit(
                         pool.all().stream()

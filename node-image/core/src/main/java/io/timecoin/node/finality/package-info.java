@@ -1,6 +1,6 @@
 /**
- * Instant finality of transactions. {@link io.timecoin.node.finality.Finality} takes events and gives effects; how it does
- * so stands in the packages below.
+ * Instant finality of transactions. {@link io.timecoin.node.finality.Finality} is the state machine that turns events
+ * into effects; the subpackages hold its parts.
  */
 @NullMarked
 package io.timecoin.node.finality;

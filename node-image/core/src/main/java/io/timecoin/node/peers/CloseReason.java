@@ -1,43 +1,43 @@
 package io.timecoin.node.peers;
 
-/** Why a connection ended. Metrics count by name. */
+/** The reason a connection was closed. Metrics use the constant names as labels. */
 public enum CloseReason {
-    /** The handshake was not over in time. */
+    /** The handshake did not complete in time. */
     HANDSHAKE_TIMEOUT,
-    /** A message came before the handshake that must open the connection. */
+    /** A message arrived before the handshake completed. */
     MESSAGE_BEFORE_HANDSHAKE,
-    /** A line, or too many of them, was no message. */
+    /** A line, or too many lines, could not be parsed as a message. */
     GARBAGE,
-    /** A line was longer than allowed. */
+    /** A line exceeded the size limit. */
     LINE_TOO_LONG,
     WRONG_MAGIC,
     WRONG_VERSION,
     WRONG_NETWORK,
     WRONG_GENESIS,
-    /** The peer did not prove that the key it showed is its own. */
+    /** The peer did not prove that it owns the key it presented. */
     BAD_SIGNATURE,
-    /** Another node than the configured one answered the dial. */
+    /** A node other than the configured one answered the dial. */
     WRONG_IDENTITY,
-    /** This node met itself, or a process that uses its key. */
+    /** This node connected to itself, or to a process that uses its key. */
     SELF_CONNECTION,
-    /** This node encrypts all of its connections, and the peer does not offer it. */
+    /** This node requires encryption, and the peer does not offer it. */
     ENCRYPTION_REQUIRED,
-    /** The pair has another connection, which stays. */
+    /** Another connection to the same peer is kept instead. */
     DUPLICATE,
-    /** The connection belongs to an earlier start of the peer's process. */
+    /** The connection belongs to an earlier run of the peer's process. */
     EARLIER_START,
-    /** Pings stayed without any traffic in answer. */
+    /** No traffic arrived in response to several pings. */
     PING_TIMEOUT,
-    /** The address is banned, and the peer no masternode. */
+    /** The address is banned and the peer is not a voter. */
     BANNED,
     /** No connection slot is free for this peer. */
     NO_SLOT,
-    /** The peer sent blocks that do not follow from the chain, or none of those it promised. */
+    /** The peer sent blocks that do not extend the chain, or none of the blocks it advertised. */
     BAD_BLOCKS,
-    /** The peer or the network ended it. */
+    /** The peer or the network closed the connection. */
     CONNECTION_LOST;
 
-    /** Whether this node does not want the connection, rather than the handshake having failed. */
+    /** Whether this node declined the connection, as opposed to the handshake failing. */
     boolean isRefusal() {
         return switch (this) {
             case SELF_CONNECTION, DUPLICATE, EARLIER_START, BANNED, NO_SLOT, ENCRYPTION_REQUIRED ->
@@ -59,7 +59,7 @@ public enum CloseReason {
         };
     }
 
-    /** Whether no honest node, however old or misconfigured, makes it happen: such faults ban an address. */
+    /** Whether this counts towards a ban: no honest node, however old or misconfigured, causes it. */
     boolean isFault() {
         return switch (this) {
             case MESSAGE_BEFORE_HANDSHAKE,

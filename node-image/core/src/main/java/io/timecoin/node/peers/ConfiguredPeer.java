@@ -5,9 +5,9 @@ import io.timecoin.node.crypto.NodeId;
 import java.util.Optional;
 
 /**
- * A peer of the operator's list.
+ * A peer from the configured peer list.
  *
- * @param id who must answer there; without it whoever answers is taken, reference nodes too
- * @param name what people call it; may be empty
+ * @param id the expected identity; if empty, any node is accepted, including a reference node
+ * @param name display name; may be empty
  */
 public record ConfiguredPeer(Optional<NodeId> id, PeerAddress address, String name) {}

@@ -1,6 +1,6 @@
 package io.timecoin.node.peers;
 
-/** Names one connection of this process; never used again after it closed. */
+/** Identifies a connection within this process. Ids are never reused. */
 public record ConnectionId(long value) implements Comparable<ConnectionId> {
     @Override
     public int compareTo(ConnectionId other) {

@@ -8,7 +8,7 @@ import io.timecoin.node.crypto.Sha256;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How long to wait before an address is dialled. */
+/** Computes the delay before an address is dialled. */
 final class DialSchedule {
     /** Enough doublings for any settings; more would overflow. */
     private static final int MAX_DOUBLINGS = 20;
@@ -24,10 +24,10 @@ final class DialSchedule {
     }
 
     /**
-     * The wait before the next dial: none at first where this node dials, the grace period where it waits to be
-     * dialled, and the backoff of the failures so far.
+     * Returns the delay before the next dial: the backoff for the failures so far, plus the grace period if the peer is
+     * supposed to dial first.
      *
-     * @param peer who is expected there; a node without known identity is dialled whatever the order
+     * @param peer the expected identity; if it is unknown, there is no grace period
      */
     Duration delay(PeerAddress address, Optional<NodeId> peer, int failures) {
         boolean localDials = dialsFirst(peer);
@@ -35,7 +35,7 @@ final class DialSchedule {
         return localDials ? backoff : backoff.plus(settings.directionGrace());
     }
 
-    /** Whether it is this node's turn to dial the peer. */
+    /** Whether this node dials first: it has the lower id, or the peer's id is unknown. */
     boolean dialsFirst(Optional<NodeId> peer) {
         return peer.isEmpty() || local.compareTo(peer.get()) < 0;
     }
@@ -56,8 +56,8 @@ final class DialSchedule {
     }
 
     /**
-     * Doubles from the initial wait to the longest, then spreads by a quarter to each side, so that nodes that lost
-     * the same peer do not return at the same moment. The spread is a function of who dials whom, and which time.
+     * Returns an exponential backoff with 25 % jitter either way, so that nodes that lost the same peer do not
+     * reconnect at the same moment. The jitter is derived from this node's id, the address and the failure count.
      */
     private Duration backoff(PeerAddress address, int failures) {
         Duration doubled =

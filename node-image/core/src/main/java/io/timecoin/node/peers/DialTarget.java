@@ -4,39 +4,39 @@ import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.NodeId;
 import java.util.Optional;
 
-/** An address that this node wants a connection with. Mutable, owned by {@link Dialling}. */
+/** An address that this node wants to connect to. Mutable, owned by {@link Dialling}. */
 final class DialTarget {
-    /** What is being done about the address. */
+    /** The dial state of the address. */
     enum State {
-        /** A timer runs until the next dial. */
+        /** A timer is running until the next dial. */
         WAITING,
-        /** The dial waits for room in the {@link DialWindow}. */
+        /** The dial is waiting for room in the {@link DialWindow}. */
         QUEUED,
-        /** Dialled, up to the end of the handshake. */
+        /** The dial or its handshake is in progress. */
         DIALLING,
         /** The peer has a ready connection, inbound or outbound. */
         CONNECTED,
-        /** This node itself answers there. */
+        /** The address belongs to this node. */
         SELF
     }
 
     final ConfiguredPeer peer;
 
-    /** Whether it is in the operator's list; other addresses are tried once only. */
+    /** Whether the address is in the configured peer list; other addresses are tried only once. */
     final boolean configured;
 
-    /** Its place among otherwise equal targets in the queue. */
+    /** Tie-breaker among otherwise equal targets in the queue. */
     final long rank;
 
     State state = State.WAITING;
 
-    /** As configured, else who answered last. */
+    /** The configured identity, or else that of the last node that answered. */
     Optional<NodeId> id;
 
     int failures;
     String lastFailure = "";
 
-    /** Grace periods by which the next dial has been postponed. */
+    /** Number of grace periods by which the next dial has been postponed. */
     int postponed;
 
     DialTarget(ConfiguredPeer peer, boolean configured, long rank) {
@@ -54,7 +54,7 @@ final class DialTarget {
         return id.equals(Optional.of(node));
     }
 
-    /** Whether a dial is still to come. */
+    /** Whether a dial is scheduled or queued. */
     boolean isPending() {
         return state == State.WAITING || state == State.QUEUED;
     }

@@ -7,17 +7,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Limits the outbound handshakes that run at once, as TCP's congestion window does: it grows by one with each quick handshake
- * and halves with each slow one. Without it, nodes that start together time out after spending the CPU, and dial again.
+ * Limits concurrent outbound handshakes like TCP's congestion window: the limit grows by one with each fast handshake
+ * and halves with each slow one. Without it, nodes that start together spend CPU on handshakes that time out, then
+ * redial.
  */
 final class DialWindow {
     private static final int INITIAL = 2;
     private static final int MAX = 16;
 
-    /** Four round trips around the world fit in. */
+    /** Long enough for four round trips around the world. */
     private static final Duration QUICK = Duration.ofSeconds(1);
 
-    /** A dial that has not connected by then leaves the window: an unreachable host costs no CPU. */
+    /** A dial that has not connected within this time leaves the window: an unreachable host costs no CPU. */
     static final Duration CONNECTING = Duration.ofMillis(500);
 
     /** After a slow handshake, the node or its peers count as overloaded for this long. */
@@ -55,7 +56,7 @@ final class DialWindow {
         }
     }
 
-    /** A voter's handshake, in either direction, took so long. */
+    /** Records the duration of a handshake with a voter, in either direction. */
     void onVoterHandshake(Duration took, Instant now) {
         if (took.compareTo(QUICK) >= 0) {
             lastSlow = now;
@@ -66,7 +67,7 @@ final class DialWindow {
         return !now.isBefore(lastSlow) && now.isBefore(lastSlow.plus(CONGESTED_FOR));
     }
 
-    /** A failure says nothing about the load: the peer may be down or frozen. */
+    /** Leaves the window size unchanged: a failure does not indicate load, as the peer may be down or frozen. */
     void onFailed(PeerAddress address) {
         running.remove(address);
     }

@@ -20,15 +20,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * When to dial which address. The lower id of a pair dials at once and again after each failure, for ever; the higher
- * one gives it a grace period first (protocol.md, Connections). Configured addresses pass through a {@link DialWindow};
- * learned ones are tried one at a time beside it.
+ * Decides when to dial which address. The node with the lower id dials immediately and retries indefinitely; the other
+ * waits a grace period first (protocol.md, Connections). A {@link DialWindow} limits dials to configured addresses;
+ * learned addresses are tried one at a time, outside the window.
  */
 final class Dialling {
-    /** Ten minutes of grace periods. A peer that cannot reach this node is dialled then, even if a faulty voter keeps its handshakes slow. */
+    /** Ten minutes of grace periods; then a peer is dialled even if a faulty voter keeps handshakes slow. */
     private static final int MAX_POSTPONED = 120;
 
-    /** Among so few, a slow handshake means a cold JVM or a slow link, and waiting would only delay a restart. */
+    /** In a set this small, a slow handshake means a cold JVM or a slow link; waiting would only delay a restart. */
     private static final int FEW_VOTERS = 10;
 
     private final Duration grace;
@@ -45,9 +45,9 @@ final class Dialling {
     private boolean isWindowTimerArmed;
 
     /**
-     * A plan without targets.
+     * Creates a dialer without targets.
      *
-     * @param connected whether a node has a connection in use
+     * @param connected whether a node has an active connection
      * @param book addresses to try when too few peers are connected
      */
     Dialling(
@@ -68,7 +68,7 @@ final class Dialling {
         members = Set.copyOf(changed);
     }
 
-    /** Takes over the operator's list; entries that are this node itself are left out. */
+    /** Replaces the configured peer list, skipping entries that refer to this node. */
     void configure(Collection<ConfiguredPeer> peers) {
         SortedMap<PeerAddress, DialTarget> before = new TreeMap<>(targets);
         targets.clear();
@@ -90,7 +90,7 @@ final class Dialling {
                 .forEach(removed -> flaps.forget(removed.address()));
     }
 
-    /** The wait before a dial is over. */
+    /** Queues the address when its dial timer fires. */
     void onDue(PeerAddress address) {
         target(address).filter(target -> target.state == State.WAITING).ifPresent(this::enqueue);
     }
@@ -114,7 +114,7 @@ final class Dialling {
         }
     }
 
-    /** While handshakes are slow, a peer whose turn it is has this node in its queue: dialling it too would double the work. */
+    /** Postpones the dial under congestion if the peer dials first: it has this node queued already. */
     private void dialOrPostpone(DialTarget target) {
         if (!schedule.dialsFirst(target.id)
                 && isCongested(out.now())
@@ -132,7 +132,7 @@ final class Dialling {
         out.add(new PeerEffect.Arm(new PeerTimer.DialDue(target.address()), delay));
     }
 
-    /** Voters first, then the addresses that have failed least, then those that will not dial this node themselves. */
+    /** Orders voters first, then by fewest failures, then peers that will not dial this node first. */
     private Comparator<DialTarget> dialOrder() {
         return Comparator.comparing((DialTarget target) -> !isMember(target.id))
                 .thenComparingInt(target -> target.failures)
@@ -144,22 +144,22 @@ final class Dialling {
         isWindowTimerArmed = false;
     }
 
-    /** Whether dials wait for room in the window, here or probably at peers. */
+    /** Whether dials are waiting for room in the window, on this node or probably on its peers. */
     boolean isBusy(Instant now) {
         return hasQueue || isCongested(now);
     }
 
-    /** Whether a voter's handshake has been slow lately, in a network that is large enough for queues to form. */
+    /** Whether a voter's handshake was slow recently, in a network large enough for queues to form. */
     boolean isCongested(Instant now) {
         return members.size() > FEW_VOTERS && window.isCongested(now);
     }
 
-    /** A dial has connected, and its handshake begins. */
+    /** Called when a dial has connected and its handshake begins. */
     void onConnected(PeerAddress address) {
         window.onConnected(address, out.now());
     }
 
-    /** A handshake is complete, whether or not its connection stays. */
+    /** Called when a handshake completes, whether or not its connection is kept. */
     void onHandshakeCompleted(Session session) {
         if (session.isOutbound()) {
             window.onCompleted(session.remote, out.now());
@@ -170,10 +170,10 @@ final class Dialling {
     }
 
     /**
-     * Tries one address of the book, if one is left that leads to a peer not yet connected.
+     * Dials one address from the address book, if any leads to a peer that is not connected yet.
      *
-     * @param wanted which ones
-     * @return whether there was one that has not failed yet; also while another is being tried
+     * @param wanted filters the candidates
+     * @return whether the address had not failed before, or another such dial is in progress
      */
     boolean tryLearned(Predicate<PeerAddressBook.Entry> wanted) {
         boolean trying =
@@ -189,14 +189,14 @@ final class Dialling {
         return next.filter(entry -> entry.failures() == 0).isPresent();
     }
 
-    /** Whether the book has such an address that has not failed yet. */
+    /** Whether the address book has a matching candidate that has not failed yet. */
     boolean hasUntried(Predicate<PeerAddressBook.Entry> wanted) {
         return book.best(wanted.and(this::isWorthTrying))
                 .filter(entry -> entry.failures() == 0)
                 .isPresent();
     }
 
-    /** Voters come before the many other addresses. Each node starts with another, so that followers spread over all. */
+    /** Picks an untried voter. Each node starts with a different one, which spreads followers across voters. */
     private Optional<PeerAddressBook.Entry> untriedVoter(
             Predicate<PeerAddressBook.Entry> qualifies) {
         List<PeerAddressBook.Entry> voters =
@@ -221,7 +221,7 @@ final class Dialling {
         dial(target);
     }
 
-    /** A dial, or the handshake after it, came to nothing. */
+    /** Called when a dial or its handshake fails. */
     void onFailure(PeerAddress address, String reason) {
         window.onFailed(address);
         target(address)
@@ -229,13 +229,13 @@ final class Dialling {
                 .ifPresent(target -> failed(target, reason));
     }
 
-    /** This node itself answered. */
+    /** Called when the dial reached this node itself. */
     void onSelf(PeerAddress address) {
         window.onFailed(address);
         target(address).ifPresent(target -> target.state = State.SELF);
     }
 
-    /** A handshake is complete, in either direction. */
+    /** Marks the peer's targets as connected after a handshake in either direction. */
     void onReady(Session session) {
         if (session.isOutbound()) {
             target(session.remote)
@@ -249,17 +249,17 @@ final class Dialling {
                 .forEach(target -> target.state = State.CONNECTED);
     }
 
-    /** The peer has sent something over its ready connection: it has accepted it too. */
+    /** Resets the failure count on the peer's first traffic, which shows that it accepted the connection too. */
     void onAlive(Session session) {
         targetsOf(session).forEach(target -> target.failures = 0);
     }
 
-    /** A ready connection is still open when its next ping is due. */
+    /** Called when a ready connection is still open at its next ping. */
     void onOpen(Session session) {
         targetsOf(session).forEach(target -> flaps.onOpen(target.address(), session, out.now()));
     }
 
-    /** A peer has no connection any more. Connections that end young count as failed dials, whatever was said on them. */
+    /** Called when a peer's last connection closes. Short-lived ones count as failed dials, even with traffic. */
     void onLost(Session session, String reason) {
         for (DialTarget target : targetsOf(session).toList()) {
             if (target.state == State.CONNECTED) {
@@ -272,12 +272,12 @@ final class Dialling {
         }
     }
 
-    /** Whether the operator's list leaves open who answers at the address, so that a reference node may. */
+    /** Whether the address is configured without an identity, so that a reference node may answer. */
     boolean takesReference(PeerAddress address) {
         return isConfigured(address) && expected(address).isEmpty();
     }
 
-    /** Who must answer at the address. */
+    /** Returns the identity configured for the address. */
     Optional<NodeId> expected(PeerAddress address) {
         return target(address).flatMap(target -> target.peer.id());
     }
@@ -290,7 +290,7 @@ final class Dialling {
         return targets.values().stream().anyMatch(target -> target.configured);
     }
 
-    /** The entry of the operator's list that a connection belongs to. */
+    /** Returns the configured peer that a connection belongs to. */
     Optional<ConfiguredPeer> configured(Session session) {
         return targetsOf(session)
                 .filter(target -> target.configured)
@@ -298,7 +298,7 @@ final class Dialling {
                 .findFirst();
     }
 
-    /** The operator's list, by address. */
+    /** Returns the configured addresses, sorted. */
     List<PeerAddress> configuredAddresses() {
         return targets.values().stream()
                 .filter(target -> target.configured)
@@ -306,7 +306,7 @@ final class Dialling {
                 .toList();
     }
 
-    /** The addresses of the operator's list at which a node of this chain is expected or was met. */
+    /** Returns the configured addresses at which a node of this chain is expected or has been seen. */
     List<PeerAddress> configuredOfChain() {
         return targets.values().stream()
                 .filter(target -> target.configured)
@@ -347,7 +347,7 @@ final class Dialling {
         await(target);
     }
 
-    /** Goes on with a target that has no connection of its own. */
+    /** Schedules the next dial of a target without a connection, or discards the target if it was learned. */
     private void await(DialTarget target) {
         if (target.id.filter(connected).isPresent()) {
             target.state = State.CONNECTED;
@@ -366,7 +366,7 @@ final class Dialling {
         }
     }
 
-    /** The quorum may depend on a masternode, so it never waits longer than the backoff. */
+    /** Returns the extra delay for a flapping peer. Voters are exempt, because the quorum may depend on them. */
     private Duration penalty(PeerAddress address, Optional<NodeId> peer) {
         return isMember(peer) ? Duration.ZERO : flaps.penalty(address, out.now());
     }

@@ -1,6 +1,6 @@
 package io.timecoin.node.peers;
 
-/** Which side opened a connection. */
+/** The side that opened a connection. */
 public enum Direction {
     /** The peer dialled this node. */
     INBOUND,

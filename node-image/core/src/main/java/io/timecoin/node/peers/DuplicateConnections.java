@@ -3,23 +3,23 @@ package io.timecoin.node.peers;
 import io.timecoin.node.crypto.NodeId;
 
 /**
- * Which of two ready connections of one pair stays (protocol.md, Handshake). Both sides come to the same verdict, and
- * one of them closes: the one that knows that the other has completed the connection that stays, so that the pair is
- * never without one.
+ * Decides which of two ready connections to the same peer is kept (protocol.md, Handshake). Both sides reach the same
+ * result. The other connection is closed by the side that knows its peer has completed the kept one, so the two nodes
+ * are never disconnected.
  */
 final class DuplicateConnections {
     /**
-     * What to do with the two.
+     * The decision about two connections.
      *
-     * @param reason why the other one ends
-     * @param closeHere whether this side closes it; else the peer does
+     * @param reason why the ended connection is closed
+     * @param closeHere whether this side closes it; otherwise the peer does
      */
     record Verdict(Session kept, Session ended, CloseReason reason, boolean closeHere) {}
 
     private DuplicateConnections() {}
 
     /**
-     * Judges two connections to one peer.
+     * Chooses between two connections to the same peer.
      *
      * @param older the one that was ready first
      */
@@ -29,14 +29,15 @@ final class DuplicateConnections {
             return start < 0 ? earlierStart(newer, older) : earlierStart(older, newer);
         }
         if (older.direction == newer.direction) {
-            // The dialler closes: it knows in which order it dialled, the acceptor may have seen
-            // another.
+            // The dialer closes: it knows the order of its dials, which the acceptor may see
+            // differently.
             return new Verdict(newer, older, CloseReason.DUPLICATE, newer.isOutbound());
         }
         boolean localIsLower = local.compareTo(newer.nodeId().orElseThrow()) < 0;
         Session kept = older.isOutbound() == localIsLower ? older : newer;
         Session ended = kept == older ? newer : older;
-        // The acceptor is the last to complete a handshake: when it has, the dialler has too.
+        // The acceptor completes a handshake last, so it knows that the dialer has completed it
+        // too.
         return new Verdict(kept, ended, CloseReason.DUPLICATE, !kept.isOutbound());
     }
 

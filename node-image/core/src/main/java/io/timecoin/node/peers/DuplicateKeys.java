@@ -10,14 +10,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Two processes with one key. A peer keeps the connection of the one that started later and cannot tell which is the
- * right one, but it can tell both; this remembers who has told this node.
+ * Tracks which peers have reported that another process uses this node's key. A peer keeps the connection of the
+ * process that started later; it cannot know which is legitimate, so it warns both.
  */
 final class DuplicateKeys {
-    /** What a peer acknowledges to both; nodes that do not know it skip it. */
+    /** The Ack type that a peer sends to both processes; nodes that do not know it ignore it. */
     private static final String KEY_USED_TWICE = "KeyUsedTwice";
 
-    /** Longer than the longest wait before whoever was turned away dials again. */
+    /** Longer than the maximum backoff before the rejected process dials again. */
     private static final Duration MEMORY = Duration.ofMinutes(2);
 
     private final SortedMap<NodeId, Instant> told = new TreeMap<>();
@@ -34,7 +34,7 @@ final class DuplicateKeys {
         told.put(peer, now);
     }
 
-    /** Who has told it lately. */
+    /** Returns the peers that have reported a duplicate key recently. */
     Set<NodeId> witnesses(Instant now) {
         told.values().removeIf(at -> at.isBefore(now.minus(MEMORY)));
         return Set.copyOf(told.keySet());

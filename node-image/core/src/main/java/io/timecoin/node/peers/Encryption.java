@@ -1,12 +1,12 @@
 package io.timecoin.node.peers;
 
-/** Whether a node's connections are encrypted (decision 10). Every node still proves who it is by its signature. */
+/** The encryption policy for peer connections (decision 10). Nodes authenticate by signature under every policy. */
 public enum Encryption {
     /** Neither offered nor accepted, as in reference nodes. */
     OFF,
-    /** With every peer that offers it too; others are talked to in the clear. */
+    /** Used with every peer that offers it too; other connections are plaintext. */
     PREFERRED,
-    /** Who does not offer it is turned away: reference nodes and older versions too. */
+    /** Peers that do not offer it are rejected, including reference nodes and older versions. */
     REQUIRED;
 
     boolean isOffered() {

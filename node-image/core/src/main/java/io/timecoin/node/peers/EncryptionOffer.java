@@ -4,19 +4,19 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.wire.NodeHello;
 
 /**
- * How a node says that it can encrypt: the last bytes of its nonce are a mark, as in TLS 1.3 (RFC 8446 §4.1.3). Every
- * version signs the nonces of both sides, so nobody on the way can take the offer back unnoticed, and older versions
- * and reference nodes take it for a nonce like any other.
+ * Signals encryption support with a marker in the last bytes of the nonce, as in TLS 1.3 (RFC 8446 §4.1.3). Every
+ * version signs both nonces, so an on-path attacker cannot strip the offer unnoticed. Older versions and reference
+ * nodes treat it as an ordinary nonce.
  */
 final class EncryptionOffer {
     private static final Bytes MARK = Bytes.utf8("TIME-TLS");
 
-    /** So many random bytes stay, far above what chance repeats. */
+    /** Number of bytes that remain random, ample to rule out a collision. */
     private static final int RANDOM = NodeHello.NONCE_LENGTH - MARK.length();
 
     private EncryptionOffer() {}
 
-    /** The nonce with the offer in it, unless encryption is off. */
+    /** Returns the nonce with the marker, or unchanged if encryption is off. */
     static Bytes in(Bytes nonce, Encryption encryption) {
         return encryption.isOffered() ? nonce.slice(0, RANDOM).concat(MARK) : nonce;
     }

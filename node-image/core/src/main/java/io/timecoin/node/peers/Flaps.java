@@ -10,35 +10,35 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The addresses whose connections keep ending young. A reference node keeps one connection per IP address, so nodes
- * behind one address push each other out although every handshake succeeds (protocol.md, Reference nodes).
+ * Tracks addresses whose connections repeatedly close early. A reference node keeps one connection per IP address, so
+ * nodes behind the same address evict each other although every handshake succeeds (protocol.md, Reference nodes).
  */
 final class Flaps {
-    /** A connection that has lasted this long is stable; longer than the first backoff of whoever it pushed out. */
+    /** A connection is stable after this time, which exceeds the first backoff of any node it evicted. */
     static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
-    /** The wait after the second short connection in a row; it doubles with each further one. */
+    /** The delay after the second consecutive short-lived connection; it doubles with each further one. */
     static final Duration FIRST_PENALTY = Duration.ofSeconds(15);
 
     static final Duration MAX_PENALTY = Duration.ofMinutes(10);
 
-    /** Short connections in a row from which the status names the peer; fewer can be bad luck. */
+    /** Consecutive short-lived connections after which the status lists the peer; fewer can be chance. */
     static final int REPORTED_FROM = 3;
 
     /** Enough to reach the longest penalty; more would overflow. */
     private static final int MAX_DOUBLINGS = 10;
 
-    /** Addresses that are remembered: as many as the address book holds. */
+    /** Maximum number of tracked addresses, the same as in the address book. */
     private static final int REMEMBERED = 1_000;
 
-    /** A flap is forgotten after this long without another: the peer has been dialled again by then. */
+    /** A flap expires after this long without another; the peer has been redialled by then. */
     private static final Duration MEMORY = MAX_PENALTY.multipliedBy(2);
 
     private record Flap(String name, long peerStart, int drops, String reason, Instant at) {}
 
     private final Map<PeerAddress, Flap> flaps = new BoundedMap<>(REMEMBERED);
 
-    /** The last connection with the peer at this address has ended. A peer that was restarted begins a new count. */
+    /** Called when the last connection to the peer at this address closes. A peer restart resets the count. */
     void onLost(PeerAddress address, Session session, String reason, Instant now) {
         if (isStable(session, now)) {
             flaps.remove(address);
@@ -53,7 +53,7 @@ final class Flaps {
         flaps.put(address, new Flap(name, session.startMillis(), before + 1, reason, now));
     }
 
-    /** The connection with the peer at this address is still open. */
+    /** Clears the flap count once the open connection to this address is stable. */
     void onOpen(PeerAddress address, Session session, Instant now) {
         if (isStable(session, now)) {
             flaps.remove(address);
@@ -64,12 +64,12 @@ final class Flaps {
         flaps.remove(address);
     }
 
-    /** Short connections in a row. */
+    /** Returns the number of consecutive short-lived connections. */
     int drops(PeerAddress address, Instant now) {
         return find(address, now).map(Flap::drops).orElse(0);
     }
 
-    /** How much longer a peer that is no masternode is left alone; zero where it may be dialled. */
+    /** Returns the remaining delay before a non-voting peer may be dialled, or zero. */
     Duration penalty(PeerAddress address, Instant now) {
         return find(address, now)
                 .filter(flap -> flap.drops() > 1)
@@ -78,7 +78,7 @@ final class Flaps {
                 .orElse(Duration.ZERO);
     }
 
-    /** The peers that flap, by address. */
+    /** Returns the flapping peers, sorted by address. */
     List<FlappingPeer> flapping(Instant now) {
         return flaps.keySet().stream()
                 .sorted()

@@ -7,11 +7,11 @@ import io.timecoin.node.wire.NodeHello;
 import java.util.Optional;
 
 /**
- * What each side signs to prove its identity (protocol.md, Handshake).
+ * The data that each side signs to prove its identity (protocol.md, Handshake).
  *
- * <p>Both nonces make a proof worthless on any other connection, the role makes it worthless in the mouth of the other
- * side, and the ids and the genesis bind it to this pair and network. On an encrypted connection the proof holds for
- * that encryption alone: who stands in the middle has two of them. All parts but the first have a fixed length.
+ * <p>The two nonces prevent replay on another connection, the role prevents reflection by the other side, and the ids
+ * and genesis bind the proof to these nodes and this network. On an encrypted connection it includes the channel
+ * binding, which differs between the two sessions of a man in the middle. All parts but the first have a fixed length.
  */
 record HandshakeProof(
         NodeHello dialler, NodeHello acceptor, Hash genesis, Optional<Bytes> binding) {

@@ -2,15 +2,15 @@ package io.timecoin.node.peers;
 
 import io.timecoin.node.wire.NodeHello;
 
-/** What a message of the handshake makes of the peer. */
+/** The result of checking a handshake message. */
 sealed interface HandshakeResult {
-    /** It is one of ours and has shown what this message had to show. */
+    /** The peer supports the extended handshake, and this message passed its checks. */
     record Accepted(NodeHello hello) implements HandshakeResult {}
 
-    /** It speaks protocol v1 without our field. */
+    /** The peer is a reference node: it speaks protocol v1 without the {@code node} field. */
     record Reference() implements HandshakeResult {}
 
-    /** Both sides can encrypt: that comes first, and then the handshake from its beginning. */
+    /** Both sides support encryption: start TLS, then restart the handshake. */
     record Encrypt() implements HandshakeResult {}
 
     record Refused(CloseReason reason, String detail) implements HandshakeResult {}

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Makes and judges the messages of the handshake; holds no state (protocol.md, Handshake). */
+/** Builds and validates handshake messages (protocol.md, Handshake). Stateless. */
 final class HandshakeRules {
     private static final String ACKNOWLEDGED = "Handshake";
 
-    /** What the acceptor acknowledges instead when the handshake is to be encrypted. */
+    /** The Ack type that the acceptor sends to upgrade the connection to TLS. */
     private static final String ENCRYPT = "Encrypt";
 
-    /** What reference nodes may call their network, whichever it is (protocol.md, Reference nodes). */
+    /** Network names that reference nodes may send, whichever network they are on (protocol.md, Reference nodes). */
     private static final List<String> REFERENCE_NETWORKS =
             List.of("mainnet", "testnet", "Testnet", "Mainnet");
 
@@ -42,7 +42,7 @@ final class HandshakeRules {
         this.verifier = verifier;
     }
 
-    /** The dialler's first line. */
+    /** Builds the dialer's first message. */
     Handshake opening(Bytes nonce) {
         return new Handshake(
                 Handshake.MAGIC,
@@ -51,7 +51,7 @@ final class HandshakeRules {
                 Optional.of(local.hello(nonce, address.get())));
     }
 
-    /** What the acceptor thinks of the dialler's first line. */
+    /** Checks the dialer's first message, on the acceptor's side. */
     HandshakeResult judgeOpening(Handshake handshake, Link link) {
         return switch (judgeIntroduction(handshake)) {
             case Accepted accepted when link instanceof Link.Plain ->
@@ -95,27 +95,27 @@ final class HandshakeRules {
                 : wrongNetwork(handshake);
     }
 
-    /** The acceptor's answer to one of ours with which everything is encrypted from here on. */
+    /** Builds the acceptor's reply that upgrades the connection to TLS. */
     Ack encryptAnswer() {
         return new Ack(ENCRYPT, Optional.empty(), Optional.empty());
     }
 
-    /** The acceptor's answer to one of ours. */
+    /** Builds the acceptor's signed reply to an extended handshake. */
     Ack answer(Bytes nonce, NodeHello dialler, Link link) {
         NodeHello own = local.hello(nonce, address.get());
         Bytes proof = proofOf(dialler, own, link).ofAcceptor();
         return new Ack(ACKNOWLEDGED, Optional.of(own), Optional.of(local.signer().sign(proof)));
     }
 
-    /** The acceptor's answer to a reference node. */
+    /** Builds the acceptor's reply to a reference node. */
     Ack plainAnswer() {
         return new Ack(ACKNOWLEDGED, Optional.empty(), Optional.empty());
     }
 
     /**
-     * What the dialler thinks of the acceptor's answer.
+     * Checks the acceptor's reply, on the dialer's side.
      *
-     * @param expected who should answer, if that is known
+     * @param expected the identity that should answer, if known
      */
     HandshakeResult judgeAnswer(Ack ack, Bytes nonce, Link link, Optional<NodeId> expected) {
         if (ack.messageType().equals(ENCRYPT)) {
@@ -149,13 +149,13 @@ final class HandshakeRules {
                 .orElseGet(() -> new Accepted(acceptor));
     }
 
-    /** The dialler's proof, which ends the handshake. */
+    /** Builds the dialer's proof, which completes the handshake. */
     Ack proof(Bytes nonce, NodeHello acceptor, Link link) {
         Bytes proof = proofOf(local.hello(nonce, address.get()), acceptor, link).ofDialler();
         return new Ack(ACKNOWLEDGED, Optional.empty(), Optional.of(local.signer().sign(proof)));
     }
 
-    /** What the acceptor has against the dialler's proof. */
+    /** Checks the dialer's proof on the acceptor's side and returns the rejection, if any. */
     Optional<Refused> judgeProof(Ack ack, NodeHello dialler, Bytes nonce, Link link) {
         Bytes proof = proofOf(dialler, local.hello(nonce, address.get()), link).ofDialler();
         return judgeSignature(ack, dialler, proof);

@@ -15,9 +15,9 @@ import io.timecoin.node.wire.NodeHello;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The first part of a connection's life: from the open socket to a peer that has proven who it is. */
+/** Drives a connection's handshake, from the open socket to an authenticated peer. */
 final class Handshakes {
-    /** While other handshakes are slow too, a timeout starts again so often: the answer is probably in a queue. */
+    /** Maximum restarts of the timeout while other handshakes are slow too; the reply is probably queued. */
     private static final int MAX_EXTENSIONS = 3;
 
     private final PeerSettings settings;
@@ -44,7 +44,7 @@ final class Handshakes {
         this.readyPeers = readyPeers;
     }
 
-    /** Begins the handshake; the dialler speaks first. */
+    /** Starts the handshake; the dialer sends first. */
     void open(PeerEvent.ConnectionOpened event, Instant now) {
         Session session =
                 new Session(
@@ -71,10 +71,10 @@ final class Handshakes {
         }
     }
 
-    /** Takes the next message of a handshake that is under way. */
+    /** Handles the next message of a handshake in progress. */
     void advance(Session session, Message message, Instant now) {
         switch (message) {
-            // It came in the clear, so anyone may have put it there.
+            // It arrived in plaintext, so anyone could have injected it.
             case Message early when session.link instanceof Link.Securing ->
                     fail(
                             session,
@@ -90,7 +90,7 @@ final class Handshakes {
         }
     }
 
-    /** What both sides agreed to is so: the handshake begins anew, and nobody on the way can read it. */
+    /** Restarts the handshake once the connection is encrypted. */
     void onEncrypted(Session session, Bytes binding) {
         if (session.link instanceof Link.Securing) {
             session.link = new Link.Encrypted(binding);
@@ -101,7 +101,7 @@ final class Handshakes {
         }
     }
 
-    /** The time for the handshake is over. */
+    /** Handles the handshake timeout. */
     void onDeadline(Session session, Instant now) {
         if (mayBeSilentReference(session)) {
             readyPeers.add(session, now);
@@ -117,20 +117,20 @@ final class Handshakes {
         }
     }
 
-    /** Ends a connection whose handshake this node does not want to go on with. */
+    /** Aborts the handshake and closes the connection. */
     void fail(Session session, Refused why, Instant now) {
         sessions.remove(session);
         out.add(new PeerEffect.Close(session.id, why.reason(), why.detail()));
         settle(session, why, now);
     }
 
-    /** The peer or the network ended the connection in the middle of the handshake. */
+    /** Called when the peer or the network closes the connection during the handshake. */
     void onClosed(Session session, String detail, Instant now) {
         sessions.remove(session);
         settle(session, new Refused(CloseReason.CONNECTION_LOST, detail), now);
     }
 
-    /** It starts again before and after the TLS handshake, so that a slow node does not lose the CPU that it has spent. */
+    /** Arms the timeout. It restarts before and after TLS setup, so that a slow node's work is not wasted. */
     private void armDeadline(Session session) {
         out.add(
                 new PeerEffect.Arm(
@@ -223,7 +223,7 @@ final class Handshakes {
                 && dialling.takesReference(session.remote);
     }
 
-    /** An address learned from others may lead to a peer that this node has no use for. */
+    /** Rejects a peer at a learned address if it is already connected or not needed. */
     private Optional<Refused> judgeLearned(Session session, NodeHello peer, Instant now) {
         if (dialling.isConfigured(session.remote)) {
             return Optional.empty();

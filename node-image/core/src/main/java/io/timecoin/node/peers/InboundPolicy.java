@@ -15,17 +15,17 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Who may hold a connection that it dialled: limits by address and in total, slots kept for masternodes, and bans of
- * addresses. A masternode that proves who it is is never turned away: addresses are shared and change hands.
+ * Admits inbound connections, enforcing per-address and total limits, slots reserved for voters, and address bans. An
+ * authenticated voter is never rejected, because addresses are shared and reassigned.
  */
 final class InboundPolicy {
-    /** Addresses whose faults are remembered; the one with the oldest fault makes room. */
+    /** Maximum number of hosts with tracked faults; the one whose last fault is oldest is evicted. */
     private static final int MAX_FAULTY_HOSTS = 4_096;
 
-    /** This share of the slots stays free of strangers, so that handshakes always find room. */
+    /** One in this many slots is withheld from non-voters, so that there is always room for handshakes. */
     private static final int HANDSHAKE_SHARE = 10;
 
-    /** A banned address gets one chance at a time to prove that it is a masternode's. */
+    /** A banned address may run one handshake at a time, so that a voter there can still authenticate. */
     private static final int UNPROVEN_OF_BANNED = 1;
 
     private record Faults(int count, Instant last, Instant bannedUntil) {}
@@ -44,7 +44,7 @@ final class InboundPolicy {
         members = new TreeSet<>(newMembers);
     }
 
-    /** Why a connection that was just opened cannot even begin its handshake. */
+    /** Returns the rejection of a new connection that may not start its handshake. */
     Optional<Refused> judgeOpening(Session opened, Collection<Session> others, Instant now) {
         String host = opened.remote.host();
         int limit =
@@ -61,7 +61,7 @@ final class InboundPolicy {
                                 unproven + " unproven connections of " + host));
     }
 
-    /** The connection that must make room for another: the one whose handshake takes longest. */
+    /** Returns the oldest inbound connection still in its handshake, to evict it if all slots are taken. */
     Optional<Session> toMakeRoom(Collection<Session> sessions) {
         if (count(sessions, session -> true) < settings.slots().inbound()) {
             return Optional.empty();
@@ -71,7 +71,7 @@ final class InboundPolicy {
                 .min(Comparator.comparing(session -> session.id));
     }
 
-    /** Why a peer whose handshake is complete cannot stay. */
+    /** Returns the rejection of a peer that has completed its handshake but may not stay connected. */
     Optional<Refused> judgeProven(Session proven, Collection<Session> sessions, Instant now) {
         if (proven.isOutbound() || isMember(proven)) {
             return Optional.empty();
@@ -94,7 +94,7 @@ final class InboundPolicy {
         return Optional.empty();
     }
 
-    /** Notes a fault of whoever connected from an address; enough of them ban it. */
+    /** Records a fault against the connection's address, and bans the address at the threshold. */
     void onFault(Session session, Instant now) {
         if (session.isOutbound() || (session.isProven() && isMember(session))) {
             return;

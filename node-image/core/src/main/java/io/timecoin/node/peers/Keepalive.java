@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Whether the other end of a ready connection is alive: any traffic counts as life (protocol.md, Reference nodes). */
+/** Tracks the liveness of a ready connection; any traffic counts as a response (protocol.md, Reference nodes). */
 final class Keepalive {
-    /** A peer may claim any time; beyond a day, in seconds, more tells nothing more. */
+    /** A peer can claim any time, so the clock offset is clamped to one day. */
     private static final long MAX_OFFSET_SECONDS = 86_400;
 
     private long nonce;
@@ -18,7 +18,7 @@ final class Keepalive {
     private long pongs;
     private int missed;
 
-    /** The nonce of a ping that leaves now; numbers will do, as a pong proves nothing but life. */
+    /** Records a ping and returns its nonce. A counter is enough, because a pong proves only liveness. */
     long ping(Instant now) {
         nonce++;
         unanswered = Optional.of(now);
@@ -26,7 +26,7 @@ final class Keepalive {
         return nonce;
     }
 
-    /** Something arrived. */
+    /** Records any inbound traffic. */
     void onTraffic() {
         silentSincePing = false;
         heard = true;
@@ -34,9 +34,9 @@ final class Keepalive {
     }
 
     /**
-     * A pong arrived; only the answer to the last ping is counted and timed.
+     * Records a pong; only the reply to the latest ping is counted and timed.
      *
-     * @param timestamp the peer's time in whole seconds since 1970
+     * @param timestamp the peer's Unix time in seconds
      */
     void onPong(long pongNonce, long timestamp, Instant now) {
         if (pongNonce == nonce && unanswered.isPresent()) {
@@ -48,7 +48,7 @@ final class Keepalive {
         }
     }
 
-    /** The interval after a ping is over; true if nothing arrived in it. */
+    /** Ends the current ping interval and returns true if nothing arrived during it. */
     boolean onInterval() {
         if (silentSincePing) {
             missed++;
@@ -56,7 +56,7 @@ final class Keepalive {
         return silentSincePing;
     }
 
-    /** Whether anything ever arrived: then the peer has accepted the connection too. */
+    /** Whether any traffic has arrived, which shows that the peer accepted the connection too. */
     boolean heard() {
         return heard;
     }
@@ -65,12 +65,12 @@ final class Keepalive {
         return roundTrip;
     }
 
-    /** By how much the peer's clock is ahead at least, as far as whole seconds tell. */
+    /** Returns a conservative estimate of how far the peer's clock is ahead, from whole-second timestamps. */
     Optional<Duration> clockOffset() {
         return clockOffset;
     }
 
-    /** The peer's time was anywhere within the second that it named. */
+    /** Returns the smallest offset consistent with the timestamp, which is truncated to a second. */
     private static Duration offset(long timestamp, Instant here) {
         long second = here.getEpochSecond();
         long told = Math.clamp(timestamp, second - MAX_OFFSET_SECONDS, second + MAX_OFFSET_SECONDS);

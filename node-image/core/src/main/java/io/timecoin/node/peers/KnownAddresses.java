@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where nodes of the network are reached, as far as this one knows. */
+/** Selects the node addresses that this node advertises and shares with peers. */
 final class KnownAddresses {
-    /** Addresses that a reference node gets: about 3 KB, which it reads in one piece. */
+    /** Maximum number of addresses sent to a reference node: about 3 KB, which it reads in one piece. */
     private static final int FOR_REFERENCE = 100;
 
-    /** Enough to begin with where some of the nodes are away. */
+    /** Enough seed addresses to bootstrap even if some nodes are down. */
     private static final int ENTRANCES = 3;
 
     private final PeerContext context;
@@ -23,7 +23,7 @@ final class KnownAddresses {
         this.context = context;
     }
 
-    /** From now on these stand in for the names that only this cluster knows. */
+    /** Sets the external addresses to advertise in place of cluster-internal names. */
     void advertise(List<ConfiguredPeer> nodes) {
         advertised = nodes;
     }
@@ -36,7 +36,7 @@ final class KnownAddresses {
                 .or(context.local()::listenAddress);
     }
 
-    /** A masternode has signed where it is. */
+    /** Records an address that a masternode has announced in a signed notice. */
     void onAnnounced(Session from, NodeId member, String text) {
         PeerNames.parse(text)
                 .filter(address -> Reach.isOfUse(address, from.remote))
@@ -46,7 +46,7 @@ final class KnownAddresses {
                 });
     }
 
-    /** Those that a peer may have use of, the surest first. */
+    /** Returns the addresses that the peer can probably reach, most reliable first. */
     List<PeerAddress> sharedWith(Session peer) {
         int limit = peer.hello.isEmpty() ? FOR_REFERENCE : WireLimits.PEERS;
         return outward(all(limit))
@@ -55,7 +55,7 @@ final class KnownAddresses {
                 .toList();
     }
 
-    /** Where new nodes can begin: what is advertised, this node, then others that can serve its genesis. */
+    /** Returns seed addresses for new nodes: advertised ones, this node, then others that serve its genesis. */
     List<PeerAddress> entrances() {
         Stream<PeerAddress> ofChain =
                 Stream.of(
@@ -78,7 +78,7 @@ final class KnownAddresses {
                 .distinct();
     }
 
-    /** What the operator's list says, what peers say of themselves, and where others were met. */
+    /** Returns the configured addresses, the peers' listen addresses, then previously reached addresses. */
     private Stream<PeerAddress> all(int limit) {
         return Stream.of(
                         context.dialling().configuredAddresses(),
@@ -88,7 +88,7 @@ final class KnownAddresses {
                 .distinct();
     }
 
-    /** Where connected peers say that they listen. */
+    /** Returns the listen addresses that connected peers have announced. */
     private List<PeerAddress> announced() {
         return context.sessions().ready().stream()
                 .flatMap(session -> session.hello.stream())

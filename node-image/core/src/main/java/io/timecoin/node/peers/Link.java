@@ -3,22 +3,22 @@ package io.timecoin.node.peers;
 import io.timecoin.node.crypto.Bytes;
 import java.util.Optional;
 
-/** How the bytes of a connection travel. */
+/** The encryption state of a connection. */
 sealed interface Link {
-    /** In the clear, as every connection begins. */
+    /** Plaintext, the initial state of every connection. */
     record Plain() implements Link {}
 
-    /** Both sides have agreed to encrypt, and nothing may be said until that is so. */
+    /** Both sides have agreed to encrypt; no message is allowed until TLS is established. */
     record Securing() implements Link {}
 
     /**
-     * Encrypted.
+     * TLS is established.
      *
-     * @param binding a value of this connection's encryption that both of its ends and nobody else have
+     * @param binding the channel binding, a value known only to the two ends of this TLS session
      */
     record Encrypted(Bytes binding) implements Link {}
 
-    /** What proofs of identity include, so that whoever decrypts on the way cannot pass them on. */
+    /** Returns the channel binding for identity proofs, which stops a man in the middle from relaying them. */
     default Optional<Bytes> proofBinding() {
         return switch (this) {
             case Plain _, Securing _ -> Optional.empty();

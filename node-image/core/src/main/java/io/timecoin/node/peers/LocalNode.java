@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What this node tells its peers about itself.
+ * The identity and properties that this node announces to its peers.
  *
- * @param network the network's name, e.g. {@code Testnet}; peers of ours must send the same
- * @param startMillis when this process started, in milliseconds since 1970
- * @param listenAddress where peers can dial this node, if it knows
+ * @param network the network's name, e.g. {@code Testnet}; all peers except reference nodes must send the same
+ * @param startMillis when this process started, as Unix time in milliseconds
+ * @param listenAddress where peers can dial this node, if known
  */
 public record LocalNode(
         Signer signer,
@@ -33,7 +33,7 @@ public record LocalNode(
         return NodeId.of(signer.publicKey());
     }
 
-    /** How this node introduces itself on a connection with that nonce, while it is reached there. */
+    /** Builds this node's hello for a connection, with the given nonce and advertised address. */
     NodeHello hello(Bytes nonce, Optional<PeerAddress> address) {
         return new NodeHello(
                 signer.publicKey(),

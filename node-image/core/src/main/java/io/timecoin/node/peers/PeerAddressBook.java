@@ -11,20 +11,20 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Addresses learned from peers. What was never reached makes room for what was, and failures rank last; contact with
- * an address is remembered (protocol.md, Reference nodes).
+ * Holds the addresses learned from peers. Addresses that were never reached are evicted before those that were, and
+ * failing ones rank last. The last contact with each address is recorded (protocol.md, Reference nodes).
  */
 final class PeerAddressBook {
     /**
-     * One learned address.
+     * A learned address.
      *
-     * @param id who answered there, if anybody did
-     * @param lastContact the last handshake with that peer
-     * @param failures dials in vain since then
+     * @param id the identity of the node at the address, if known
+     * @param lastContact time of the last handshake with that peer
+     * @param failures number of failed dials since then
      */
     record Entry(
             PeerAddress address, Optional<NodeId> id, Optional<Instant> lastContact, int failures) {
-        /** Fewer failures first, then the latest contact; the address decides the rest. */
+        /** Orders by fewest failures, then most recent contact, then address. */
         static final Comparator<Entry> BEST_FIRST =
                 Comparator.comparingInt(Entry::failures)
                         .thenComparing(
@@ -40,7 +40,7 @@ final class PeerAddressBook {
         this.capacity = capacity;
     }
 
-    /** A peer names an address; nothing says that it is true. */
+    /** Adds an unverified address that a peer has gossiped. */
     void onTold(PeerAddress address) {
         if (entries.containsKey(address)) {
             return;
@@ -51,7 +51,7 @@ final class PeerAddressBook {
         entries.put(address, new Entry(address, Optional.empty(), Optional.empty(), 0));
     }
 
-    /** A masternode has signed that it is there. The address replaces its others, and has no failures. */
+    /** Records a masternode's signed address, replacing its other addresses and resetting the failure count. */
     void onAnnounced(PeerAddress address, NodeId member) {
         Optional<NodeId> id = Optional.of(member);
         Optional<Entry> before = Optional.ofNullable(entries.remove(address));
@@ -59,7 +59,7 @@ final class PeerAddressBook {
         if (entries.size() >= capacity) {
             makeRoom(entry -> true);
         }
-        // Nobody can hide another's address by claiming it: a dial tells who is there.
+        // Claiming another node's address must not hide it: a dial reveals who is really there.
         boolean disputed = before.filter(entry -> !entry.id().equals(id)).isPresent();
         entries.put(
                 address,
@@ -70,7 +70,7 @@ final class PeerAddressBook {
                         0));
     }
 
-    /** A peer that can be dialled there completed a handshake. */
+    /** Records a completed handshake with a peer that can be dialled at this address. */
     void onContact(PeerAddress address, Optional<NodeId> id, Instant now) {
         if (!entries.containsKey(address) && entries.size() >= capacity) {
             makeRoom(entry -> true);
@@ -78,7 +78,7 @@ final class PeerAddressBook {
         entries.put(address, new Entry(address, id, Optional.of(now), 0));
     }
 
-    /** A dial of the address came to nothing. */
+    /** Records a failed dial. */
     void onFailure(PeerAddress address) {
         entries.computeIfPresent(
                 address,
@@ -86,17 +86,17 @@ final class PeerAddressBook {
                         new Entry(key, entry.id(), entry.lastContact(), entry.failures() + 1));
     }
 
-    /** The entry to try first among those that qualify. */
+    /** Returns the matching entry to try first. */
     Optional<Entry> best(Predicate<Entry> qualifies) {
         return entries.values().stream().filter(qualifies).min(Entry.BEST_FIRST);
     }
 
-    /** The entries that qualify, sorted by address. */
+    /** Returns the matching entries, sorted by address. */
     List<Entry> all(Predicate<Entry> qualifies) {
         return entries.values().stream().filter(qualifies).toList();
     }
 
-    /** Addresses that peers were met at, the best first: worth telling others. */
+    /** Returns the addresses at which a peer was reached, best first, for sharing with other peers. */
     List<PeerAddress> reached(int limit) {
         return entries.values().stream()
                 .filter(entry -> entry.lastContact().isPresent())
@@ -106,7 +106,7 @@ final class PeerAddressBook {
                 .toList();
     }
 
-    /** Whether a node with this genesis has completed a handshake there; a reference node proves none. */
+    /** Whether a node with this genesis has completed a handshake there; reference nodes prove no genesis. */
     boolean servesChain(PeerAddress address) {
         Entry entry = entries.get(address);
         return entry != null && entry.id().isPresent() && entry.lastContact().isPresent();

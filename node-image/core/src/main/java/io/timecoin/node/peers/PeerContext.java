@@ -2,7 +2,7 @@ package io.timecoin.node.peers;
 
 import io.timecoin.node.step.Step;
 
-/** What the stages of a connection's life share. */
+/** The state that the components of the peer table share. */
 record PeerContext(
         PeerSettings settings,
         LocalNode local,

@@ -4,7 +4,7 @@ import io.timecoin.node.peers.PeersSnapshot.PeerCounters;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts what happens to connections. */
+/** Counts handshakes and closed connections. */
 final class PeerCounts {
     private final SortedMap<CloseReason, Long> closed = new TreeMap<>();
     private long begun;

@@ -5,7 +5,7 @@ import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What the peer table wants done, in this order. */
+/** An effect that the peer table returns. Effects must be performed in order. */
 public sealed interface PeerEffect
         permits PeerEffect.Dial,
                 PeerEffect.Send,
@@ -22,34 +22,34 @@ public sealed interface PeerEffect
     record Send(ConnectionId connection, Message message) implements PeerEffect {}
 
     /**
-     * Encrypt the connection from here on, in both directions; answered by {@link PeerEvent.ConnectionEncrypted}.
+     * Start TLS on the connection; answered by {@link PeerEvent.ConnectionEncrypted}.
      *
-     * @param lastInTheClear sent before, and the peer encrypts after it
+     * @param lastInTheClear the last plaintext message to send, after which the peer starts TLS
      */
     record Encrypt(ConnectionId connection, Optional<Message> lastInTheClear)
             implements PeerEffect {}
 
     /**
-     * Send what is queued, then end the connection without a reset. The table has forgotten it already.
+     * Flush queued messages, then close the connection without a reset. The table has already removed it.
      *
-     * @param detail for people
+     * @param detail human-readable explanation
      */
     record Close(ConnectionId connection, CloseReason reason, String detail)
             implements PeerEffect {}
 
-    /** Tell {@link PeerEvent.TimerFired} after the delay; an equal timer armed before is replaced. */
+    /** Schedule {@link PeerEvent.TimerFired} after the delay, replacing an equal timer. */
     record Arm(PeerTimer timer, Duration delay) implements PeerEffect {}
 
-    /** The connection's peer completed its handshake: from now on it can be sent to. */
+    /** The peer has completed its handshake, so messages can be sent to it. */
     record PeerReady(ConnectionId connection, PeerInfo peer) implements PeerEffect {}
 
     /**
-     * The connection is not to be used any more. Where another connection takes over, its {@link PeerReady} follows
-     * in the same list; so a peer has one connection at a time.
+     * The connection must no longer be used. If another connection replaces it, its {@link PeerReady} follows in the
+     * same list, so a peer has one connection at a time.
      */
     record PeerGone(ConnectionId connection, PeerInfo peer, CloseReason reason)
             implements PeerEffect {}
 
-    /** A message for another part of the node; the connection is the ready one of its sender. */
+    /** A message for another part of the node, attributed to its sender's active connection. */
     record Deliver(ConnectionId connection, Message message) implements PeerEffect {}
 }

@@ -10,60 +10,60 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What the peer table is told. Events about a connection that it has closed are without effect. */
+/** An input to the peer table. Events for a connection that the table has closed are ignored. */
 public sealed interface PeerEvent {
     /**
-     * A connection is open in either direction.
+     * A connection was opened, in either direction.
      *
-     * @param remote the address of the {@link PeerEffect.Dial} for an outbound connection, that of the socket for an
-     *     inbound one
-     * @param nonce 32 random bytes of this connection alone
+     * @param remote the address of the {@link PeerEffect.Dial} for an outbound connection, or the socket's remote
+     *     address for an inbound one
+     * @param nonce 32 random bytes, unique to this connection
      */
     record ConnectionOpened(
             ConnectionId connection, Direction direction, PeerAddress remote, Bytes nonce)
             implements PeerEvent {}
 
     /**
-     * What {@link PeerEffect.Encrypt} asked for is so: what comes from now on was encrypted.
+     * The TLS session that {@link PeerEffect.Encrypt} requested is established; later messages are encrypted.
      *
-     * @param binding a value of this encryption that both ends and nobody else have
+     * @param binding the channel binding, a value known only to the two ends of this TLS session
      */
     record ConnectionEncrypted(ConnectionId connection, Bytes binding) implements PeerEvent {}
 
     record MessageReceived(ConnectionId connection, Message message) implements PeerEvent {}
 
     /**
-     * A line was no message, or longer than allowed.
+     * A line could not be parsed or exceeded the size limit.
      *
-     * @param detail one sentence for people
+     * @param detail human-readable explanation
      */
     record LineRefused(ConnectionId connection, LineFault fault, String detail)
             implements PeerEvent {}
 
     /**
-     * A connection is gone, by the peer's doing or the network's.
+     * The peer or the network closed a connection.
      *
-     * @param reason for people
+     * @param reason human-readable explanation
      */
     record ConnectionClosed(ConnectionId connection, String reason) implements PeerEvent {}
 
     /**
-     * No connection came of a {@link PeerEffect.Dial}.
+     * A {@link PeerEffect.Dial} failed to connect.
      *
-     * @param reason for people
+     * @param reason human-readable explanation
      */
     record DialFailed(PeerAddress address, String reason) implements PeerEvent {}
 
     record TimerFired(PeerTimer timer) implements PeerEvent {}
 
-    /** The operator's list, replacing an earlier one. Connections to peers that left it stay. */
+    /** Replaces the configured peer list. Connections to removed peers stay open. */
     record PeersConfigured(List<ConfiguredPeer> peers) implements PeerEvent {
         public PeersConfigured {
             peers = List.copyOf(peers);
         }
     }
 
-    /** Where this node and others of its owner are reached from outside, replacing an earlier list. They are told, not dialled. */
+    /** Replaces the external addresses of this node and its owner's other nodes; these are shared, not dialled. */
     record Advertised(List<ConfiguredPeer> nodes) implements PeerEvent {
         public Advertised {
             nodes = List.copyOf(nodes);
@@ -71,14 +71,14 @@ public sealed interface PeerEvent {
     }
 
     /**
-     * A masternode has signed where it is reached now.
+     * A masternode announced its current address in a signed notice.
      *
-     * @param from who has brought the news
+     * @param from the connection that delivered the notice
      * @param address {@code host:port}; anything else is ignored
      */
     record Announced(ConnectionId from, NodeId member, String address) implements PeerEvent {}
 
-    /** The masternodes that connection slots are kept for. */
+    /** Replaces the voters for which connection slots are reserved. */
     record MembersChanged(SortedSet<NodeId> members) implements PeerEvent {
         public MembersChanged(Collection<NodeId> members) {
             this(new TreeSet<>(members));

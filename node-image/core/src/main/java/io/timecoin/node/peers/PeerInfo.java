@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who is at the other end of a ready connection.
+ * Describes the peer at the other end of a ready connection.
  *
- * @param publicKey proven by the handshake; a reference node has none
- * @param name as configured, else as the peer calls itself, else empty
- * @param address where the peer can be dialled as far as known, else whence it connected
- * @param version of its software, or empty
- * @param encrypted whether nobody on the way can read the connection
- * @param capabilities as it announced them; none for a reference node
+ * @param publicKey authenticated by the handshake; a reference node has none
+ * @param name the configured name, else the name that the peer announced, else empty
+ * @param address the peer's dial address if known, else the connection's remote address
+ * @param version the peer's software version, or empty
+ * @param encrypted whether the connection uses TLS
+ * @param capabilities as announced by the peer; none for a reference node
  */
 public record PeerInfo(
         Optional<PublicKey> publicKey,
@@ -28,19 +28,19 @@ public record PeerInfo(
         capabilities = List.copyOf(capabilities);
     }
 
-    /** The proven identity; a reference node has none. */
+    /** Returns the authenticated identity; a reference node has none. */
     public Optional<NodeId> nodeId() {
         return publicKey.map(NodeId::of);
     }
 
-    /** Whether it speaks protocol v1 only and must not be sent anything else (protocol.md, Reference nodes). */
+    /** Whether the peer speaks only protocol v1 and must not be sent anything else (protocol.md, Reference nodes). */
     public boolean isReference() {
         return publicKey.isEmpty();
     }
 
     /**
-     * Whether it loses parts of long lines, takes the rest for garbage and bans this node: a reference node does on
-     * connections that it accepted, the only ones on which it asks (protocol.md, Reference nodes).
+     * Whether the peer loses parts of long lines, treats the rest as garbage and bans this node. A reference node does
+     * so on connections that it accepted, the only ones on which it sends requests (protocol.md, Reference nodes).
      */
     public boolean takesShortLines() {
         return isReference() && direction == Direction.OUTBOUND;

@@ -13,15 +13,12 @@ import io.timecoin.node.wire.Message;
 import java.time.Instant;
 import java.util.List;
 
-/** What a proven peer says: pings and addresses are answered here, everything else is delivered. */
+/** Handles messages from ready peers: answers pings and address requests, and delivers the rest to the node. */
 final class PeerMessages {
-    /** Addresses taken from one PeersResponse: enough for the largest network, and no flood. */
+    /** Maximum addresses accepted from one PeersResponse: enough for the largest network, but limits flooding. */
     private static final int MAX_TAKEN_ADDRESSES = 1_000;
 
-    /**
-     * Lines with bad fields on one connection before it is closed, as in reference nodes (protocol.md, Reference
-     * nodes).
-     */
+    /** Malformed lines after which a connection is closed, as in reference nodes (protocol.md, Reference nodes). */
     private static final int MAX_BAD_LINES = 10;
 
     private final PeerContext context;
@@ -34,7 +31,7 @@ final class PeerMessages {
         this.addresses = addresses;
     }
 
-    /** Tells addresses unasked, to all but reference nodes. */
+    /** Sends known addresses, unsolicited, to all peers except reference nodes. */
     void tellAddresses() {
         context.sessions().ready().stream()
                 .filter(peer -> peer.hello.isPresent())
@@ -42,7 +39,7 @@ final class PeerMessages {
                         context.out().add(new PeerEffect.Send(peer.id, addressesFor(peer))));
     }
 
-    /** Handles a message of either direction. */
+    /** Handles a message on an inbound or outbound connection. */
     void onMessage(Session session, Message message, Instant now) {
         onTraffic(session);
         switch (message) {
@@ -57,8 +54,7 @@ final class PeerMessages {
             case PeersResponse(List<String> peers) -> onPeers(peers);
             case Ack ack when DuplicateKeys.isNotice(ack) ->
                     session.nodeId().ifPresent(peer -> context.twins().toldBy(peer, now));
-            // A second handshake is ignored (protocol.md, Reference nodes), and nobody needs the
-            // others.
+            // A second handshake is ignored (protocol.md, Reference nodes); the others are unused.
             case Handshake _, Ack _, Version _ -> {}
             case Message other ->
                     context.out().add(new PeerEffect.Deliver(readyPeers.inUse(session), other));
@@ -66,8 +62,8 @@ final class PeerMessages {
     }
 
     /**
-     * Handles a line that is no message. Newer peers may send what this node does not know, so an unknown name is no
-     * fault; a line that is not even JSON is.
+     * Handles a line that could not be parsed. An unknown message name is not a fault, because newer peers may send
+     * one; a line that is not JSON is.
      */
     void onBadLine(Session session, LineFault fault, String detail, Instant now) {
         onTraffic(session);
@@ -83,7 +79,7 @@ final class PeerMessages {
         }
     }
 
-    /** How a connection that is closed for a line is counted. */
+    /** Maps a parse error to the reason for closing the connection. */
     static CloseReason reason(LineFault fault) {
         return fault == LineFault.TOO_LONG ? CloseReason.LINE_TOO_LONG : CloseReason.GARBAGE;
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Describes a proven peer to people: what the operator's list says of it comes before what it says itself. */
+/** Builds the {@link PeerInfo} of a ready peer. Configured values take precedence over those the peer announces. */
 final class PeerNames {
-    /** Names and versions go into logs and metrics; what is not plain is left out. */
+    /** Names and versions appear in logs and metrics, so values that do not match are omitted. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._+-]{1,64}");
 
     private final Dialling dialling;
@@ -33,7 +33,7 @@ final class PeerNames {
                 hello.map(NodeHello::capabilities).orElse(List.of()));
     }
 
-    /** Where the peer can be dialled: as configured, as dialled, or as it says. */
+    /** Returns the peer's dial address: the configured one, else the dialled one, else the announced one. */
     Optional<PeerAddress> dialAddress(Session session) {
         return dialling.configured(session)
                 .map(ConfiguredPeer::address)
@@ -41,12 +41,12 @@ final class PeerNames {
                 .or(() -> session.hello.map(NodeHello::listenAddress).flatMap(PeerNames::parse));
     }
 
-    /** The address that a peer wrote, if it is one. */
+    /** Parses an address sent by a peer; empty if it is invalid. */
     static Optional<PeerAddress> parse(String text) {
         try {
             return Optional.of(PeerAddress.parse(text));
         } catch (IllegalArgumentException notAnAddress) {
-            // Peers may write what they like; a host without a port is an older node's habit.
+            // Peers can send anything, and older nodes send a host without a port.
             return Optional.empty();
         }
     }

@@ -4,15 +4,15 @@ import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.wire.LineFault;
 import java.time.Duration;
 
-/** What happened among the peers, for logs and metrics. */
+/** A connection event to record in logs and metrics. */
 public sealed interface PeerReport extends PeerEffect {
     record HandshakeBegun(ConnectionId connection, Direction direction, PeerAddress remote)
             implements PeerReport {}
 
     /**
-     * Both sides have proven who they are.
+     * The handshake completed.
      *
-     * @param took since the connection was open
+     * @param took time since the connection was opened
      */
     record HandshakeCompleted(ConnectionId connection, PeerInfo peer, Duration took)
             implements PeerReport {}
@@ -25,23 +25,23 @@ public sealed interface PeerReport extends PeerEffect {
             String detail)
             implements PeerReport {}
 
-    /** A connection that this node does not want, whatever the peer does. */
+    /** This node declined a connection for a reason other than a failed handshake. */
     record ConnectionRefused(
             ConnectionId connection, PeerAddress remote, CloseReason reason, String detail)
             implements PeerReport {}
 
-    /** Two connections of one pair met, and one of them ends. */
+    /** Two connections to the same peer were found, and one of them is being closed. */
     record DuplicateResolved(PeerInfo peer, ConnectionId kept, ConnectionId ended)
             implements PeerReport {}
 
-    /** A peer that was ready is so no more. */
+    /** A ready peer disconnected. */
     record PeerLost(ConnectionId connection, PeerInfo peer, CloseReason reason, String detail)
             implements PeerReport {}
 
     /**
      * A ping interval passed without any traffic.
      *
-     * @param missed how many in a row
+     * @param missed number of consecutive such intervals
      */
     record PongMissed(ConnectionId connection, PeerInfo peer, int missed) implements PeerReport {}
 
@@ -51,10 +51,10 @@ public sealed interface PeerReport extends PeerEffect {
     record AddressBanned(String host, Duration duration) implements PeerReport {}
 
     /**
-     * A dial, or the handshake that followed, came to nothing.
+     * A dial or its handshake failed.
      *
-     * @param name of the configured peer; may be empty
-     * @param attempts failed ones in a row
+     * @param name name of the configured peer; may be empty
+     * @param attempts number of consecutive failures
      */
     record DialFailed(PeerAddress address, String name, int attempts, String reason)
             implements PeerReport {}

@@ -10,14 +10,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Whom this node looks for among the addresses that it has learned: any peers while it has few, and voters. A voter needs all
- * the others, for each must hear what each signs. A standby or full node needs a few, which relay the rest.
+ * Discovers peers among the learned addresses: any peers while this node has few, and voters. A voter needs all other
+ * voters, because each must receive what the others sign. A standby or full node needs a few, which relay the rest.
  */
 final class PeerSearch {
-    /** Between dials of addresses that nobody has tried: a set of 30 is met within half a minute. */
+    /** Interval between dials of untried addresses, so that a set of 30 is reached within half a minute. */
     private static final Duration UNTRIED = Duration.ofSeconds(1);
 
-    /** Voters that a standby or full node follows: enough that one is honest and running, however many followers there are. */
+    /** Number of voters that a standby or full node connects to: enough that one is honest and running. */
     private static final int FOLLOWED = 4;
 
     private final NodeId own;
@@ -50,14 +50,14 @@ final class PeerSearch {
         arm(lacksMember());
     }
 
-    /** A peer has told addresses: one may be of a masternode that is looked for. */
+    /** Speeds up the search if newly learned addresses may include a missing voter. */
     void learned() {
         if (!isQuick && lacksMember() && dialling.hasUntried(this::isWanted)) {
             arm(true);
         }
     }
 
-    /** The masternodes have changed: peers may know where new ones are. */
+    /** Updates the voter set and, if a voter is missing, requests addresses from all peers. */
     void membersChanged(Collection<NodeId> changed) {
         setMembers(changed);
         if (lacksMember()) {
@@ -75,7 +75,7 @@ final class PeerSearch {
         arm(lacksMember && wasUntried);
     }
 
-    /** Whether this node keeps a peer that it met at a learned address. */
+    /** Whether to keep a peer found at a learned address. */
     boolean isWanted(NodeId peer) {
         return lacksPeers() || members.contains(peer);
     }
@@ -94,7 +94,7 @@ final class PeerSearch {
                 < (members.contains(own) ? members.size() - 1 : Math.min(FOLLOWED, members.size()));
     }
 
-    /** One peer after the other, for it takes a while until they meet whoever is new. */
+    /** Requests addresses from peers in round-robin order, because they take time to learn of a new node. */
     private void askNext() {
         List<Session> ready = sessions.ready();
         if (!ready.isEmpty()) {
@@ -113,7 +113,7 @@ final class PeerSearch {
         out.add(new PeerEffect.Arm(new PeerTimer.CandidatesDue(), quick ? UNTRIED : interval()));
     }
 
-    /** Masternodes that were there come back: they are missed as those of the operator's list are. */
+    /** Returns the search interval. While a voter is missing, it is capped at the configured peers' maximum backoff. */
     private Duration interval() {
         Duration usual = settings.candidates().interval();
         Duration longest = settings.backoff().max();

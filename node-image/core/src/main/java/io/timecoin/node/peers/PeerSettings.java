@@ -3,11 +3,11 @@ package io.timecoin.node.peers;
 import java.time.Duration;
 
 /**
- * The limits and timeouts of the peer table; {@link #defaults()} and the {@code with…} methods make one.
+ * The limits and timeouts of the peer table. Build them with {@link #defaults()} and the {@code with…} methods.
  *
- * @param handshakeTimeout from an open connection to the end of its handshake (protocol.md, Reference nodes)
- * @param directionGrace how long the higher id waits for the lower one to dial
- * @param encryption off in the defaults: whoever runs the table on sockets that can encrypt turns it on
+ * @param handshakeTimeout from opening a connection to completing its handshake (protocol.md, Reference nodes)
+ * @param directionGrace how long the node with the higher id waits for the other to dial
+ * @param encryption off by default; a caller whose sockets support TLS enables it
  */
 public record PeerSettings(
         Duration handshakeTimeout,
@@ -19,10 +19,10 @@ public record PeerSettings(
         Bans bans,
         Encryption encryption) {
     /**
-     * Waits between dials of one address.
+     * The backoff between dials of one address.
      *
-     * @param initial after the first failure; doubles with each further one
-     * @param max the longest wait
+     * @param initial delay after the first failure; doubles with each further one
+     * @param max maximum delay
      */
     public record Backoff(Duration initial, Duration max) {
         public Backoff {
@@ -34,41 +34,41 @@ public record PeerSettings(
     }
 
     /**
-     * How the life of a connection is watched.
+     * The keepalive settings.
      *
-     * @param interval between pings of one connection
-     * @param maxMissed so many intervals in a row without any traffic close the connection
+     * @param interval time between pings on a connection
+     * @param maxMissed number of consecutive intervals without traffic that closes the connection
      */
     public record Pings(Duration interval, int maxMissed) {}
 
     /**
-     * Room for connections that peers dialled. Within it a slot is kept for every masternode.
+     * The limits on inbound connections. Within them, a slot is reserved for every voter.
      *
-     * @param inbound open connections, unproven ones included
-     * @param unprovenPerAddress connections of one address before the end of their handshake
-     * @param strangersPerAddress connections of one address whose peers are no masternodes
+     * @param inbound maximum open connections, including those still in their handshake
+     * @param unprovenPerAddress maximum handshakes in progress per address
+     * @param strangersPerAddress maximum connections from non-voters per address
      */
     public record Slots(int inbound, int unprovenPerAddress, int strangersPerAddress) {}
 
     /**
-     * Use of the addresses that peers tell.
+     * The settings for addresses learned from peers.
      *
-     * @param maxKnown addresses remembered
-     * @param wantedPeers below this many peers such addresses are dialled
-     * @param interval between dials of such addresses
+     * @param maxKnown capacity of the address book
+     * @param wantedPeers learned addresses are dialled while there are fewer peers than this
+     * @param interval time between dials of learned addresses
      */
     public record Candidates(int maxKnown, int wantedPeers, Duration interval) {}
 
     /**
-     * When an address must prove membership to be let in.
+     * The ban policy. Only voters may connect from a banned address.
      *
-     * @param faults of one address that ban it
-     * @param memory after this long without a fault an address starts anew
-     * @param duration of a ban
+     * @param faults number of faults that bans an address
+     * @param memory time without a fault after which the count is reset
+     * @param duration length of a ban
      */
     public record Bans(int faults, Duration memory, Duration duration) {}
 
-    /** What a masternode on the internet uses: room for the largest set, and time for slow links. */
+    /** Returns the settings for a masternode on the internet, sized for the largest voter set and slow links. */
     public static PeerSettings defaults() {
         return new PeerSettings(
                 Duration.ofSeconds(10),
@@ -81,7 +81,7 @@ public record PeerSettings(
                 Encryption.OFF);
     }
 
-    /** The same with other waits between dials; test networks start at 250 ms. */
+    /** Returns a copy with this dial backoff; test networks start at 250 ms. */
     public PeerSettings withBackoff(Duration initial, Duration max) {
         return new PeerSettings(
                 handshakeTimeout,
@@ -94,13 +94,13 @@ public record PeerSettings(
                 encryption);
     }
 
-    /** The same with another wait of the higher id for the lower one. */
+    /** Returns a copy with this grace period for the node with the higher id. */
     public PeerSettings withDirectionGrace(Duration grace) {
         return new PeerSettings(
                 handshakeTimeout, grace, backoff, pings, slots, candidates, bans, encryption);
     }
 
-    /** The same with another time between pings. */
+    /** Returns a copy with this ping interval. */
     public PeerSettings withPingInterval(Duration interval) {
         return new PeerSettings(
                 handshakeTimeout,
@@ -113,7 +113,7 @@ public record PeerSettings(
                 encryption);
     }
 
-    /** The same with other room for inbound connections. */
+    /** Returns a copy with these inbound connection limits. */
     public PeerSettings withSlots(Slots other) {
         return new PeerSettings(
                 handshakeTimeout,
@@ -126,7 +126,7 @@ public record PeerSettings(
                 encryption);
     }
 
-    /** The same with other rules on encryption. */
+    /** Returns a copy with this encryption policy. */
     public PeerSettings withEncryption(Encryption other) {
         return new PeerSettings(
                 handshakeTimeout, directionGrace, backoff, pings, slots, candidates, bans, other);

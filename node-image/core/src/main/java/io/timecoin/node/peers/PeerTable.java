@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The one registry of everything about peers: who they are, which side dials, how far a handshake is, which of two
- * connections stays, when to ping and to dial again (protocol.md, Reference nodes).
+ * State machine that manages all peer connections: identities, dialling, handshakes, duplicate connections, pings and
+ * reconnection (protocol.md, Reference nodes).
  */
 public final class PeerTable {
     private static final Comparator<PeerStatus> BY_NODE =
@@ -36,7 +36,7 @@ public final class PeerTable {
     private final PeerMessages messages;
     private final KnownAddresses addresses;
 
-    /** A table without peers; the operator's list comes as an event. */
+    /** Creates an empty table; the configured peer list arrives as an event. */
     public PeerTable(
             PeerSettings settings,
             LocalNode local,
@@ -58,7 +58,7 @@ public final class PeerTable {
         context.search().setMembers(members);
     }
 
-    /** Takes one event and answers with what is to be done about it, in order. */
+    /** Handles an event and returns the effects to perform, in order. */
     public List<PeerEffect> step(PeerEvent event, Instant now) {
         context.out().begin(now);
         switch (event) {
@@ -96,42 +96,42 @@ public final class PeerTable {
         return context.out().end();
     }
 
-    /** Whether dials wait for their turn, here or probably at peers. A peer without a connection may then be reachable. */
+    /** Whether dials are queued, here or probably on peers. If so, an unconnected peer may still be reachable. */
     public boolean isDialling(Instant now) {
         return context.dialling().isBusy(now);
     }
 
-    /** Who is at the other end of a ready connection. */
+    /** Returns the peer at the other end of a ready connection. */
     public Optional<PeerInfo> peer(ConnectionId connection) {
         return sessions.find(connection).flatMap(session -> session.peer);
     }
 
-    /** Whether this node's owner has listed the peer. */
+    /** Whether the peer is in the configured peer list. */
     public boolean isConfigured(ConnectionId connection) {
         return sessions.find(connection).flatMap(context.dialling()::configured).isPresent();
     }
 
-    /** Whether this node's owner has listed any peer. */
+    /** Whether any peer is configured. */
     public boolean hasConfiguredPeers() {
         return context.dialling().hasConfigured();
     }
 
-    /** How a ready connection fares. */
+    /** Returns the status of a ready connection. */
     public Optional<PeerStatus> status(ConnectionId connection) {
         return sessions.find(connection).filter(Session::isProven).map(Session::status);
     }
 
-    /** The ready connection of a node. */
+    /** Returns the active connection to a node. */
     public Optional<ConnectionId> connection(NodeId node) {
         return sessions.current(node).map(session -> session.id);
     }
 
-    /** All ready connections, one for each peer, in the order of their opening. */
+    /** Returns all ready connections, one per peer, in the order they were opened. */
     public List<ConnectionId> ready() {
         return ready(_ -> true);
     }
 
-    /** Those of such peers. */
+    /** Returns the ready connections of the matching peers. */
     public List<ConnectionId> ready(Predicate<PeerInfo> which) {
         List<ConnectionId> found = new ArrayList<>();
         for (Session session : sessions.ready()) {
@@ -142,34 +142,34 @@ public final class PeerTable {
         return List.copyOf(found);
     }
 
-    /** The peer has the block of this height. */
+    /** Records that the peer has the block at this height. */
     public void learnedHeight(ConnectionId connection, long height) {
         sessions.find(connection)
                 .filter(session -> session.height.orElse(-1) < height)
                 .ifPresent(session -> session.height = OptionalLong.of(height));
     }
 
-    /** Peers that have met another process with this node's key lately. */
+    /** Returns the peers that have recently seen another process with this node's key. */
     public Set<NodeId> twinWitnesses(Instant now) {
         return context.twins().witnesses(now);
     }
 
-    /** Where this node is reached from furthest away, if it knows. */
+    /** Returns this node's advertised address, or else its listen address, if known. */
     public Optional<PeerAddress> ownAddress() {
         return addresses.own();
     }
 
-    /** Where nodes that are new to the network can begin; none where nobody knows an address. */
+    /** Returns seed addresses for nodes joining the network; empty if no address is known. */
     public List<PeerAddress> entrances() {
         return addresses.entrances();
     }
 
-    /** The peers whose connections keep ending young, by address. */
+    /** Returns the peers whose connections repeatedly close early, sorted by address. */
     public List<FlappingPeer> flapping(Instant now) {
         return context.dialling().flapping(now);
     }
 
-    /** What {@code /status} and metrics show. */
+    /** Returns the peer state for {@code /status} and metrics. */
     public PeersSnapshot snapshot() {
         return new PeersSnapshot(
                 sessions.ready().stream().map(Session::status).sorted(BY_NODE).toList(),

@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The peers at one moment.
+ * A snapshot of the peer table.
  *
- * @param peers ready ones, by node id, reference nodes last
- * @param missing configured peers without a connection, by address
- * @param knownAddresses learned from peers
+ * @param peers ready peers, sorted by node id, with reference nodes last
+ * @param missing configured peers without a connection, sorted by address
+ * @param knownAddresses number of addresses learned from peers
  */
 public record PeersSnapshot(
         List<PeerStatus> peers,
@@ -27,13 +27,13 @@ public record PeersSnapshot(
     }
 
     /**
-     * One ready connection as {@code /status} shows it.
+     * A ready connection as {@code /status} shows it.
      *
-     * @param height last one that the peer was seen to have
-     * @param roundTrip of the last answered ping
-     * @param clockOffset by how much the peer's clock is ahead at least, as far as whole seconds tell
-     * @param pongs answered pings of this connection
-     * @param missedPongs unanswered ones in a row
+     * @param height highest block that the peer is known to have
+     * @param roundTrip round-trip time of the last answered ping
+     * @param clockOffset conservative estimate of how far the peer's clock is ahead, from whole-second timestamps
+     * @param pongs number of answered pings on this connection
+     * @param missedPongs number of consecutive unanswered pings
      */
     public record PeerStatus(
             ConnectionId connection,
@@ -48,22 +48,22 @@ public record PeersSnapshot(
     /**
      * A configured peer without a connection.
      *
-     * @param attempts failed dials in a row
-     * @param lastFailure why the last one failed, for people; empty before the first
+     * @param attempts number of consecutive failed dials
+     * @param lastFailure human-readable reason for the last failure; empty before the first
      */
     public record MissingPeer(ConfiguredPeer peer, int attempts, String lastFailure) {}
 
     /**
-     * What happened to connections since the start of the process. Once no handshake is under way, begun = completed +
-     * failed + refused.
+     * Connection counters since the process started. When no handshake is in progress, begun = completed + failed +
+     * refused.
      *
      * @param begun connections opened, in both directions
-     * @param completed handshakes; those of later duplicates too
-     * @param failed handshakes
-     * @param refused connections of peers that this node does not want: no slot, banned, itself
-     * @param duplicates resolved
-     * @param connectionsLost ready peers that went, apart from duplicates
-     * @param closed how often a connection ended for each reason, in the order of the reasons
+     * @param completed completed handshakes, including those later found to be duplicates
+     * @param failed failed handshakes
+     * @param refused connections that this node declined, e.g. no free slot, a ban or a self-connection
+     * @param duplicates duplicate connections resolved
+     * @param connectionsLost ready peers that disconnected, excluding duplicates
+     * @param closed closed connections by reason, in enum order
      */
     public record PeerCounters(
             long begun,

@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** From how far an address can be dialled, as far as its text tells; the nearest first. */
+/** The scope from which an address is reachable, inferred from its host; narrowest first. */
 enum Reach {
-    /** From the same machine. */
+    /** Reachable only from the same host. */
     MACHINE(Pattern.compile("localhost|127\\..*|::1")),
-    /** From the same cluster or private network. */
+    /** Reachable from the same cluster or private network. */
     PRIVATE(
             Pattern.compile(
                     "[^.:]+|.*\\.svc|.*\\.cluster\\.local|.*\\.local|10\\..*|192\\.168\\..*|169\\.254\\..*"
@@ -32,12 +32,12 @@ enum Reach {
         return PUBLIC;
     }
 
-    /** Whether it is of use to a peer that is at another address. */
+    /** Whether a peer at {@code to} can probably reach the address, that is, its scope is at least as wide. */
     static boolean isOfUse(PeerAddress address, PeerAddress to) {
         return of(address).compareTo(of(to)) >= 0;
     }
 
-    /** Those of the addresses that lead here from furthest away, in their order. */
+    /** Returns the addresses that have the widest scope, in their original order. */
     static List<PeerAddress> furthest(List<PeerAddress> addresses) {
         Reach best =
                 addresses.stream().map(Reach::of).max(Comparator.naturalOrder()).orElse(PUBLIC);

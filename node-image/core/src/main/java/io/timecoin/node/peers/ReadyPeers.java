@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The second part of a connection's life: which of a peer's connections is in use, until the last one is gone. Others
- * see one connection for each peer at a time.
+ * Manages connections after the handshake: selects each peer's active connection, pings it and handles its loss. The
+ * rest of the node sees one connection per peer at a time.
  */
 final class ReadyPeers {
     private final PeerContext context;
@@ -27,7 +27,7 @@ final class ReadyPeers {
         this.names = new PeerNames(context.dialling());
     }
 
-    /** Takes a connection whose handshake has just been completed. */
+    /** Adds a connection whose handshake has just completed. */
     void add(Session session, Instant now) {
         session.phase = Phase.READY;
         session.readyAt = now;
@@ -44,34 +44,34 @@ final class ReadyPeers {
                 .ifPresentOrElse(older -> resolve(older, session, now), () -> use(session, now));
     }
 
-    /** Ends a ready connection from this side. */
+    /** Closes a ready connection from this side. */
     void close(Session session, CloseReason reason, String detail, Instant now) {
         sessions.remove(session);
         out.add(new PeerEffect.Close(session.id, reason, detail));
         settle(session, reason, detail, now);
     }
 
-    /** The peer or the network ended a ready connection. */
+    /** Called when the peer or the network closes a ready connection. */
     void onClosed(Session session, String detail, Instant now) {
         sessions.remove(session);
         settle(session, CloseReason.CONNECTION_LOST, detail, now);
     }
 
-    /** The peer had time to close the connection that both gave up. */
+    /** Closes a retired duplicate connection that the peer has not closed in time. */
     void onRetirementDeadline(Session session) {
         if (session.phase == Phase.RETIRED) {
             discard(session, CloseReason.DUPLICATE);
         }
     }
 
-    /** The connection that speaks for the peer at the other end of this one. */
+    /** Returns the active connection to this session's peer. */
     ConnectionId inUse(Session session) {
         return session.phase == Phase.READY
                 ? session.id
                 : session.nodeId().flatMap(sessions::current).orElse(session).id;
     }
 
-    /** Counts the silence since the last ping, then asks for another sign of life or gives up. */
+    /** Sends the next ping, or closes the connection after too many intervals without traffic. */
     void onPingDue(Session session, Instant now) {
         if (session.phase != Phase.READY) {
             return;
@@ -94,7 +94,7 @@ final class ReadyPeers {
         out.add(new PeerEffect.PeerReady(session.id, session.peer.orElseThrow()));
         boolean dialledByReference = session.hello.isEmpty() && !session.isOutbound();
         if (dialledByReference) {
-            // It sends pings itself there (protocol.md, Reference nodes).
+            // A reference node pings on connections that it dialled (protocol.md, Reference nodes).
             armPing(session);
         } else {
             ping(session, now);
@@ -155,7 +155,7 @@ final class ReadyPeers {
                 .filter(retired -> retired.startMillis() < verdict.kept().startMillis())
                 .forEach(retired -> discard(retired, CloseReason.EARLIER_START));
         if (!wasInUse) {
-            // The earlier process is still there: it has just connected.
+            // The earlier process is still running: it has just connected.
             out.add(new PeerEffect.Send(ended.id, DuplicateKeys.notice()));
             out.add(new PeerEffect.Send(verdict.kept().id, DuplicateKeys.notice()));
         }
@@ -165,7 +165,7 @@ final class ReadyPeers {
         }
     }
 
-    /** Closes a connection that nobody uses any more. */
+    /** Closes a connection that is no longer in use. */
     private void discard(Session session, CloseReason reason) {
         sessions.remove(session);
         context.counts().closed(reason);

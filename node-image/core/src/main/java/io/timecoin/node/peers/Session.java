@@ -10,18 +10,18 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** One open connection, from its first byte to its last. Mutable, owned by the table. */
+/** The state of one open connection. Mutable, owned by the peer table. */
 final class Session {
-    /** How far a connection is. */
+    /** The lifecycle phase of a connection. */
     enum Phase {
-        /** Inbound: nothing was received yet. */
+        /** Inbound: nothing has been received yet. */
         AWAITING_HANDSHAKE,
-        /** Inbound: answered, the dialler has to prove its identity. */
+        /** Inbound: the handshake was answered, and the dialer must prove its identity. */
         AWAITING_PROOF,
-        /** Outbound: the handshake is sent. */
+        /** Outbound: the handshake has been sent. */
         AWAITING_ACK,
         READY,
-        /** Proven, but the pair's other connection stays and the peer will close this one. */
+        /** Authenticated, but a duplicate of the active connection; the peer will close it. */
         RETIRED
     }
 
@@ -34,7 +34,7 @@ final class Session {
 
     Phase phase;
 
-    /** How often the handshake timeout has started again under load. */
+    /** Number of times the handshake timeout has been extended under load. */
     int extensions;
 
     Link link = new Link.Plain();
@@ -63,17 +63,17 @@ final class Session {
         return direction == Direction.OUTBOUND;
     }
 
-    /** Whether the handshake is over. */
+    /** Whether the handshake is complete. */
     boolean isProven() {
         return phase == Phase.READY || phase == Phase.RETIRED;
     }
 
-    /** Whom the other end claims to be, or is once the handshake is over; reference nodes have no identity. */
+    /** Returns the peer's identity, unverified until the handshake completes; reference nodes have none. */
     Optional<NodeId> nodeId() {
         return hello.map(NodeHello::id);
     }
 
-    /** When the process at the other end started, in milliseconds since 1970; 0 for a reference node. */
+    /** Returns when the peer's process started, as Unix time in milliseconds; 0 for a reference node. */
     long startMillis() {
         return hello.map(NodeHello::startMillis).orElse(0L);
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All open connections, and for each proven identity the one that is in use. */
+/** Holds all open connections, and the active one for each authenticated identity. */
 final class Sessions {
     private final SortedMap<ConnectionId, Session> all = new TreeMap<>();
     private final SortedMap<NodeId, Session> current = new TreeMap<>();
@@ -21,7 +21,7 @@ final class Sessions {
         all.put(session.id, session);
     }
 
-    /** Forgets the connection; its identity has none in use if it was this one. */
+    /** Removes the connection. If it was active, its peer is left without an active connection. */
     void remove(Session session) {
         all.remove(session.id);
         session.nodeId().ifPresent(id -> current.remove(id, session));
@@ -35,7 +35,7 @@ final class Sessions {
         return Optional.ofNullable(all.get(id));
     }
 
-    /** The connection in use with a node. */
+    /** Returns the active connection to a node. */
     Optional<Session> current(NodeId id) {
         return Optional.ofNullable(current.get(id));
     }
@@ -44,7 +44,7 @@ final class Sessions {
         return current.containsKey(id);
     }
 
-    /** Connections with a node that gave way to the one in use, the newest first. */
+    /** Returns the retired duplicate connections to a node, newest first. */
     List<Session> retired(NodeId id) {
         return all.values().stream()
                 .filter(session -> session.phase == Phase.RETIRED)
@@ -53,19 +53,19 @@ final class Sessions {
                 .toList();
     }
 
-    /** The connection that this node dialled with that nonce. */
+    /** Returns the outbound connection that uses this nonce. */
     Optional<Session> dialledWith(Bytes nonce) {
         return all.values().stream()
                 .filter(session -> session.isOutbound() && session.nonce.equals(nonce))
                 .findFirst();
     }
 
-    /** In the order of their opening. */
+    /** Returns all connections in the order they were opened. */
     Collection<Session> all() {
         return Collections.unmodifiableCollection(all.values());
     }
 
-    /** Connections that can be sent to, in the order of their opening. */
+    /** Returns the connections that messages can be sent on, in the order they were opened. */
     List<Session> ready() {
         List<Session> ready = new ArrayList<>(all.size());
         for (Session session : all.values()) {

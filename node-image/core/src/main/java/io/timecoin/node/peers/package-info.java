@@ -1,4 +1,4 @@
-/** One table of peers: identity, direction, handshake, backoff, pings and the connection matrix. */
+/** Manages peer connections. The peer table is the state machine; the subpackages hold its parts. */
 @NullMarked
 package io.timecoin.node.peers;
 

@@ -13,25 +13,25 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Fetches the blocks below those that a node has: it began with a copy of the chain without old blocks, or keeps more of
- * them than before. Nothing waits for them, so one peer at a time is asked, from the top down, while the node follows the
- * chain.
+ * Downloads the blocks below the node's lowest one, after it started from a copy of the chain without old blocks or its
+ * retention was raised. Nothing depends on them, so they are requested from one peer at a time, newest first, while the
+ * node follows the chain.
  *
- * <p>What the header of a block that the node has says of the one below makes that one sure. A peer that does not answer
- * may have pruned: another is asked. One that sends something else is blamed.
+ * <p>Each block is authenticated by the previous-block hash in the header above it. A peer that does not respond may
+ * have pruned the blocks, so another is tried. A peer that sends a wrong block is disconnected.
  */
 public final class Backfill {
     private final SyncSettings settings;
     private final Function<CertifiedBlock, Optional<String>> fault;
 
-    /** How often each peer has not answered. */
+    /** Number of failed requests per peer. */
     private final NavigableMap<ConnectionId, Integer> peers = new TreeMap<>();
 
     private long lowest;
     private Hash below;
     private boolean finished;
 
-    /** Blocks of one request: fewer while they are so large that an answer does not hold them all. */
+    /** Blocks per request; reduced while blocks are too large for one response to hold them all. */
     private int size = SyncSettings.BLOCKS_PER_REQUEST;
 
     private Optional<Asked> asked = Optional.empty();
@@ -39,11 +39,11 @@ public final class Backfill {
     private record Asked(ConnectionId peer, BlockRange range) {}
 
     /**
-     * Starts with what is on disk.
+     * Creates a backfill that starts below the stored blocks.
      *
-     * @param lowest the lowest height above the first block from which on all blocks are there; 1 if none is missing
-     * @param below hash of the block under it
-     * @param fault what is wrong with a block by itself and with its certificate
+     * @param lowest the lowest height above genesis from which all blocks are stored; 1 if none is missing
+     * @param below hash of the block below that height
+     * @param fault validates a block and its certificate in isolation, and returns the error, if any
      */
     public Backfill(
             SyncSettings settings,
@@ -65,7 +65,7 @@ public final class Backfill {
         asked = asked.filter(request -> !request.peer().equals(peer));
     }
 
-    /** Asks for the next blocks, if there is anything left and nobody is asked. */
+    /** Requests the next blocks, if any are missing and no request is in flight. */
     void advance(long head, List<SyncEffect> effects) {
         finished = finished || left(head) == 0;
         if (finished || asked.isPresent()) {
@@ -92,7 +92,7 @@ public final class Backfill {
                         settings.requestTimeout(peers.getOrDefault(peer, 0))));
     }
 
-    /** Whether the peer was asked for one of these. */
+    /** Whether any of these blocks was requested from the peer. */
     boolean isAnswer(ConnectionId peer, List<CertifiedBlock> blocks) {
         return asked.filter(request -> request.peer().equals(peer))
                 .filter(request ->
@@ -100,7 +100,7 @@ public final class Backfill {
                 .isPresent();
     }
 
-    /** Takes an answer of the peer that was asked. */
+    /** Handles the response to the request in flight. */
     void received(List<CertifiedBlock> blocks, List<SyncEffect> effects) {
         Asked request = asked.orElseThrow();
         asked = Optional.empty();
@@ -129,7 +129,7 @@ public final class Backfill {
         }
     }
 
-    /** Answers begin at the low end: one that ends early was full, and what it holds says how much fits. */
+    /** Adapts the request size. Responses start at the low end, so a short one shows how many blocks fit. */
     private void fitSize(BlockRange range, Map<Long, CertifiedBlock> blocks) {
         size =
                 blocks.containsKey(range.end())
@@ -143,7 +143,7 @@ public final class Backfill {
                 : Optional.of("block " + block.height() + " is not the one below " + lowest);
     }
 
-    /** The peer's time to answer is over. */
+    /** Handles a request timeout. */
     void expired(ConnectionId peer, long end) {
         if (asked.filter(request -> request.peer().equals(peer) && request.range().end() == end)
                 .isPresent()) {
@@ -152,7 +152,7 @@ public final class Backfill {
         }
     }
 
-    /** Blocks that are still to be fetched below this head. */
+    /** Returns the number of old blocks still to download, given this head. */
     long left(long head) {
         return finished ? 0 : Math.max(0, lowest - floor(head));
     }

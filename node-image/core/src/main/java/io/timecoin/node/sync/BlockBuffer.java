@@ -10,9 +10,9 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Fetched blocks that wait to be appended, within {@link #MAX_BYTES}. */
+/** Buffers downloaded blocks, up to {@link #MAX_BYTES}, until they can be appended. */
 final class BlockBuffer {
-    /** In binary form: two full blocks, which take some 25 MB of heap. */
+    /** Serialized size of two full blocks, which take about 25 MB of heap. */
     static final long MAX_BYTES = 8L << 20;
 
     record Fetched(CertifiedBlock block, ConnectionId from, long bytes) {}
@@ -21,7 +21,7 @@ final class BlockBuffer {
     private long bytes;
     private long lastAnswerBytes;
 
-    /** Keeps an answer. The highest blocks beyond the budget are dropped, to be fetched again in their turn. */
+    /** Adds a response. The highest blocks beyond the budget are dropped and downloaded again later. */
     void add(ConnectionId from, List<CertifiedBlock> answer) {
         lastAnswerBytes = 0;
         for (CertifiedBlock block : answer) {
@@ -36,7 +36,7 @@ final class BlockBuffer {
         }
     }
 
-    /** Whether so many further answers would fit, if each is as large as the last. */
+    /** Whether this many more responses would fit, assuming each is as large as the last. */
     boolean hasRoomFor(long answers) {
         return bytes + answers * lastAnswerBytes <= MAX_BYTES;
     }
@@ -45,7 +45,7 @@ final class BlockBuffer {
         return blocks.containsKey(height);
     }
 
-    /** Removes the blocks up to this height, and returns the one at it. */
+    /** Removes the blocks up to this height and returns the one at this height. */
     Optional<Fetched> take(long height) {
         Optional<Fetched> taken = Optional.ofNullable(blocks.get(height));
         while (!blocks.isEmpty() && blocks.firstKey() <= height) {

@@ -1,6 +1,6 @@
 package io.timecoin.node.sync;
 
-/** Heights from start to end, both inclusive. */
+/** An inclusive range of block heights. */
 record BlockRange(long start, long end) {
     boolean contains(long height) {
         return start <= height && height <= end;

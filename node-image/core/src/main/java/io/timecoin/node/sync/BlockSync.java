@@ -22,31 +22,32 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Finds out which blocks the node lacks and fetches them (consensus.md, Blocks: sync comes first).
+ * Determines which blocks the node is missing and downloads them (consensus.md, Blocks: sync comes first).
  *
- * <p>At start it asks every peer how far its chain goes, until a quorum of the members (oneself included) answered, and
- * for at most {@link SyncSettings#askAtMost}. Only a height that a peer has proved by a certificate counts. Missing
- * blocks are asked for in ranges, one request a peer, several peers side by side; what arrives is appended in order and
- * checked on the way. A peer that does not answer in time or sends a block that does not follow loses its proof, and
- * its range goes to another; the second is its fault beyond doubt and is blamed on it.
+ * <p>At startup it queries every peer's height until a quorum of voters (including itself) has responded, for at most
+ * {@link SyncSettings#askAtMost}. Only a height proved by a certificate counts. Missing blocks are requested in ranges,
+ * from several peers in parallel with one request each, then verified and appended in order. A peer that times out or
+ * sends an invalid block loses its proven height, and its range is reassigned. An invalid block is certainly the peer's
+ * fault, so the peer is also disconnected.
  *
- * <p>After a timeout the node is still behind, and the peer counts towards the quorum only once it has answered again: a
- * voter that lost its disk would otherwise take a stalled sync for the end of the chain.
+ * <p>After a timeout the node is still behind, and the peer counts towards the quorum only once it has responded again:
+ * a voter that lost its disk would otherwise mistake a stalled sync for the end of the chain.
  *
- * <p>A voter that has heard a quorum takes its target from voters only. Anybody can replay a certificate of a branch that a
- * rewind has dropped, and would otherwise keep it from voting.
+ * <p>A voter that has heard from a quorum takes its target height from voters only. Otherwise anybody could stop it
+ * from voting by replaying a certificate from a branch that a rewind has dropped.
  *
- * <p>A peer that holds up the others is not waited for: another is asked for the same blocks. Who was slow or at fault
- * is asked after all others, also when it comes back over another connection.
+ * <p>If a slow peer stalls the download, the same blocks are requested from another. Slow or faulty peers get the
+ * lowest priority, even after they reconnect.
  *
- * <p>Voters change, so this node may know none of those who signed a peer's head. While no peer has proved more than it
- * has, it fetches one range at a time on such a claim. The blocks prove themselves and introduce the later voters; the
- * claim is never a target, so a false one keeps nobody from voting.
+ * <p>The voter set changes, so this node may know none of the signers of a peer's head. While no peer has proved a
+ * greater height, it downloads one range at a time on such an unverified claim. Those blocks carry their own
+ * certificates and introduce the later voters. A claim is never a target, so a false one cannot stop a node from
+ * voting.
  *
- * <p>A trusted block is a target before any peer has proved one. When nothing is missing above, {@link Backfill}
- * fetches what is missing below.
+ * <p>A trusted checkpoint is a target even before any peer has proved a height. Once the node is at the head, {@link
+ * Backfill} downloads the missing older blocks.
  *
- * <p>Every change ends in {@link #advance}, which looks at the state and does what can be done next.
+ * <p>Every state change ends in {@link #advance}, which takes whatever steps are possible next.
  */
 public final class BlockSync {
     private final SyncSettings settings;
@@ -63,11 +64,12 @@ public final class BlockSync {
     private boolean asking = true;
 
     /**
-     * Starts with the chain as it stands on disk.
+     * Creates a sync that starts from the stored chain.
      *
      * @param head height of the highest committed block
-     * @param quorum members that must have answered before the node stops asking, oneself included if a member
-     * @param appender checks a block and its certificate and commits it as the new head; gives why it was refused, if it was
+     * @param quorum number of voters that must respond to end the initial query, including this node if it is one
+     * @param appender verifies a block and its certificate and commits it as the new head; returns the reason for a
+     *     rejection
      */
     public BlockSync(
             SyncSettings settings,
@@ -84,7 +86,7 @@ public final class BlockSync {
         this.backfill = backfill;
     }
 
-    /** The node has started: from now it asks, for a limited time. */
+    /** Starts the time-limited initial query of the peers' heights. */
     public List<SyncEffect> start() {
         List<SyncEffect> effects = new ArrayList<>();
         effects.add(new Arm(new AskedLongEnough(), settings.askAtMost()));
@@ -92,7 +94,7 @@ public final class BlockSync {
         return effects;
     }
 
-    /** A peer that serves certified blocks completed its handshake. */
+    /** Adds a peer that serves certified blocks, after its handshake. */
     public List<SyncEffect> peerReady(ConnectionId peer, NodeId node, boolean member) {
         peers.add(peer, node, member);
         backfill.peerReady(peer);
@@ -100,10 +102,10 @@ public final class BlockSync {
     }
 
     /**
-     * Blocks have changed the masternodes.
+     * Handles a change of the voter set.
      *
-     * @param newQuorum members that must have answered
-     * @param isMember whether this node is one now
+     * @param newQuorum number of voters that must have responded
+     * @param isMember whether this node is now a voter
      */
     public void membersChanged(int newQuorum, boolean isMember, Set<NodeId> members) {
         quorum = newQuorum;
@@ -111,7 +113,7 @@ public final class BlockSync {
         peers.membersChanged(members);
     }
 
-    /** A connection ended; what was asked of it is asked of another. */
+    /** Removes a disconnected peer and reassigns its request. */
     public List<SyncEffect> peerGone(ConnectionId peer) {
         List<SyncEffect> effects = new ArrayList<>();
         if (peers.remove(peer)) {
@@ -121,17 +123,17 @@ public final class BlockSync {
         return effects;
     }
 
-    /** The peer has forgotten the blocks below this height, but for the first. */
+    /** Records that the peer has pruned the blocks below this height, except genesis. */
     public void keeps(ConnectionId peer, long lowest) {
         peers.update(peer, known -> known.with(known.chain().keeping(lowest)));
     }
 
-    /** The peer showed a valid certificate of this height, or said that its chain has height 0. */
+    /** Records that the peer sent a valid certificate for this height, or reported height 0. */
     public List<SyncEffect> proved(ConnectionId peer, long height) {
         return learn(peer, chain -> chain.proved(height));
     }
 
-    /** The peer says that it has this height, by a certificate of voters that this node does not know. */
+    /** Records that the peer claims this height, with a certificate from voters that this node does not know. */
     public List<SyncEffect> claimed(ConnectionId peer, long height) {
         return learn(peer, chain -> chain.claiming(height));
     }
@@ -144,7 +146,7 @@ public final class BlockSync {
         return effects;
     }
 
-    /** The peer sent certified blocks, asked for or not; those not asked of it are ignored. */
+    /** Handles certified blocks from a peer, ignoring any that were not requested from it. */
     public List<SyncEffect> received(ConnectionId peer, List<CertifiedBlock> blocks) {
         List<SyncEffect> effects = new ArrayList<>();
         Optional<BlockRange> range = peers.requestOf(peer);
@@ -162,7 +164,7 @@ public final class BlockSync {
         if (wanted.isEmpty() && !blocks.isEmpty() && peers.faultsOf(peer) > 0) {
             return effects;
         }
-        // Blocks above a gap wait unchecked, which a stranger must not be able to arrange.
+        // Blocks above a gap are buffered unverified, so an unproven peer must not create a gap.
         boolean isUnproven = range.get().start() > peers.provenHeight(peer);
         if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.get().start())) {
             blame(
@@ -176,7 +178,7 @@ public final class BlockSync {
         return effects;
     }
 
-    /** The next blocks are to be on their way while these are checked: they are appended in a step of their own. */
+    /** Buffers the blocks and appends them in a separate step, so the next ones download during verification. */
     private void keep(ConnectionId from, List<CertifiedBlock> blocks, List<SyncEffect> effects) {
         answers++;
         peers.update(from, SyncPeer::idle);
@@ -185,7 +187,7 @@ public final class BlockSync {
         effects.add(new Arm(new BlocksArrived(), Duration.ZERO));
     }
 
-    /** The chain grew without this class, by consensus. */
+    /** Handles a block that consensus committed. */
     public List<SyncEffect> committed(long height) {
         List<SyncEffect> effects = new ArrayList<>();
         if (height > head) {
@@ -195,7 +197,7 @@ public final class BlockSync {
         return effects;
     }
 
-    /** A timer that this class armed has fired. */
+    /** Handles a timer that this class scheduled. */
     public List<SyncEffect> timerFired(SyncTimer timer) {
         List<SyncEffect> effects = new ArrayList<>();
         switch (timer) {
@@ -213,37 +215,37 @@ public final class BlockSync {
         return effects;
     }
 
-    /** Asks every peer how far its chain goes. */
+    /** Requests every peer's chain height. */
     public List<SyncEffect> askAll() {
         return peers.ids(_ -> true).stream().<SyncEffect>map(AskStatus::new).toList();
     }
 
-    /** Whether blocks above the head are asked of this peer now. */
+    /** Whether a request for blocks above the head is in flight to this peer. */
     public boolean isAsked(ConnectionId peer) {
         return peers.requestOf(peer).isPresent();
     }
 
-    /** Whether the node still waits to hear how far the chain goes. */
+    /** Whether the initial query of the peers' heights is still running. */
     public boolean isAsking() {
         return asking;
     }
 
-    /** Whether a quorum of the members, oneself included if a member, has said how far their chains go. */
+    /** Whether a quorum of voters, including this node if it is one, has reported its height. */
     public boolean hasHeardQuorum() {
         return peers.answeredMembers() + (ownMember ? 1 : 0) >= quorum;
     }
 
-    /** Whether any peer has said how far its chain goes. */
+    /** Whether any peer has reported its height. */
     public boolean hasHeardAnyPeer() {
         return peers.chains().anyMatch(PeerChain::answered);
     }
 
-    /** Height that some peer proved or the operator knows of and this node lacks, or its own head. */
+    /** Returns the target height: the highest of the local head, proven peer heights and the trusted checkpoint. */
     public long target() {
         return Math.max(Math.max(head, proven), Math.max(committed, trustedHeight()));
     }
 
-    /** Whether the node has caught up, but for a block that the others may just have decided. */
+    /** Whether the node has caught up, except for a block that the others may just have decided. */
     public boolean hasCaughtUp() {
         return !asking
                 && head >= Math.max(committed, trustedHeight())
@@ -255,19 +257,19 @@ public final class BlockSync {
         return settings.trusted().map(Checkpoint::height).orElse(0L);
     }
 
-    /** Old blocks that are still to be fetched. */
+    /** Returns the number of old blocks still to download. */
     public long backfillLeft() {
         return backfill.left(head);
     }
 
-    /** Whether this node's head is below what a peer has proved or the operator knows of. */
+    /** Whether this node's head is below a proven peer height or the trusted checkpoint. */
     public boolean isBehind() {
         return head < target();
     }
 
     /**
-     * Where peers have more than this node and all of them have forgotten the next block: the lowest that one still
-     * has. Without data from elsewhere this node cannot follow.
+     * If peers are ahead but all of them have pruned the next block, returns the lowest height that any still has. The
+     * node then cannot sync without data from another source.
      */
     public OptionalLong lowestLeft() {
         List<PeerChain> ahead = peers.chains().filter(chain -> chain.proven() > head).toList();
@@ -328,7 +330,7 @@ public final class BlockSync {
         overtakeSlowPeer(effects);
     }
 
-    /** Asks for the height as well, which may be provable with the voters known by now. */
+    /** Downloads on an unverified claim, and queries the height again, which may be provable by now. */
     private void followClaim(List<SyncEffect> effects) {
         long next = head + 1;
         if (proven >= next || !peers.ids(peer -> peer.isAsked(next)).isEmpty()) {
@@ -344,7 +346,7 @@ public final class BlockSync {
         }
     }
 
-    /** Who holds up all others while they wait with what lies above is asked no longer alone, and later than others. */
+    /** Demotes a peer that stalls the download, and requests its range from another peer as well. */
     private void overtakeSlowPeer(List<SyncEffect> effects) {
         List<ConnectionId> asked = peers.ids(peer -> peer.isAsked(head + 1));
         if (asked.size() != 1) {
@@ -388,7 +390,7 @@ public final class BlockSync {
         return fetched.contains(height) || peers.isRequested(height);
     }
 
-    /** Peers that have the first block of the range will do: they answer with as many as they have. */
+    /** Picks an idle peer that has the first block of the range; peers respond with as many as they have. */
     private Optional<ConnectionId> idlePeerWith(BlockRange range) {
         return peers.idle(peer -> peer.chain().has(range.start()));
     }

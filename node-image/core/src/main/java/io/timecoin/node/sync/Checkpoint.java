@@ -3,11 +3,11 @@ package io.timecoin.node.sync;
 import io.timecoin.node.crypto.Hash;
 
 /**
- * A block that the operator knows to be of the network's chain, from somebody whom they trust. A node accepts no other
- * one of its height, whatever certificates say, and takes part only above it: keys that once were masternodes and fell
- * into wrong hands later can sign another past, and nothing but such knowledge tells it from the real one.
+ * A trusted block, which the node's operator has obtained from a trusted source. The node accepts no other block at
+ * this height, whatever its certificate, and takes part in consensus only above it. This is the only defence against a
+ * long-range attack, in which compromised keys of former voters sign an alternative history.
  *
- * @param height above 0: the first block is known by the genesis
+ * @param height greater than 0; the genesis already fixes block 0
  */
 public record Checkpoint(long height, Hash hash) {
     public Checkpoint {

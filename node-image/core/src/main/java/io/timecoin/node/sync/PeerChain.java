@@ -1,23 +1,23 @@
 package io.timecoin.node.sync;
 
 /**
- * What a peer has said about its chain.
+ * The state of a peer's chain, as the peer has reported it.
  *
- * @param answered whether it has said how far its chain goes, since it connected or last timed out
+ * @param answered whether it has reported its height since it connected or last timed out
  * @param lowest the lowest block that it has
- * @param proven highest height for which it showed a valid certificate
- * @param claimed its height by a certificate that this node cannot check yet
- * @param committed a height that some honest node has, by a proof from before the peer timed out
+ * @param proven the highest height for which it sent a valid certificate
+ * @param claimed its height according to a certificate that this node cannot verify yet
+ * @param committed a height that some honest node has, derived from a proof sent before the peer timed out
  */
 record PeerChain(boolean answered, long lowest, long proven, long claimed, long committed) {
     static final PeerChain UNKNOWN = new PeerChain(false, 1, 0, 0, 0);
 
-    /** Whether it can give the block of this height. */
+    /** Whether the peer can serve the block at this height. */
     boolean has(long height) {
         return lowest <= height && height <= proven;
     }
 
-    /** Whether it says, without proof, that it can give the block of this height. */
+    /** Whether the peer claims, without proof, that it can serve the block at this height. */
     boolean claims(long height) {
         return lowest <= height && height <= claimed;
     }
@@ -35,14 +35,14 @@ record PeerChain(boolean answered, long lowest, long proven, long claimed, long 
     }
 
     /**
-     * The peer must prove its height again before it is asked again. Only the blocks below its head are certain to exist
-     * elsewhere: a faulty peer that withholds the head must not keep this node from voting on it.
+     * Resets the proven height, so the peer must prove it again to get another request. Only the blocks below its head
+     * are certain to exist elsewhere: a faulty peer that withholds the head must not stop this node from voting on it.
      */
     PeerChain afterTimeout() {
         return new PeerChain(false, lowest, 0, 0, Math.max(committed, proven - 1));
     }
 
-    /** Only signatures of current voters make a height certain: former voters may sell their keys. */
+    /** Resets the committed height: only current voters' signatures count, as former ones may sell their keys. */
     PeerChain inNextSet() {
         return new PeerChain(answered, lowest, proven, claimed, 0);
     }

@@ -4,20 +4,20 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.peers.ConnectionId;
 import java.time.Duration;
 
-/** What fetching blocks asks of the rest of the node. */
+/** An effect that block sync asks the rest of the node to perform. */
 public sealed interface SyncEffect {
-    /** Ask this peer how far its chain goes. */
+    /** Request this peer's chain height. */
     record AskStatus(ConnectionId peer) implements SyncEffect {}
 
-    /** Ask this peer for the blocks of both heights and all between. */
+    /** Request an inclusive range of blocks from this peer. */
     record AskBlocks(ConnectionId peer, long startHeight, long endHeight) implements SyncEffect {}
 
-    /** Fire this timer after the delay; an equal timer that is armed is replaced. */
+    /** Schedule this timer after the delay, replacing an equal timer. */
     record Arm(SyncTimer timer, Duration delay) implements SyncEffect {}
 
-    /** Store a block below those that are there; it is checked. */
+    /** Store a verified block below the lowest stored one. */
     record KeepOld(CertifiedBlock block) implements SyncEffect {}
 
-    /** This peer sent a block that does not follow, or none of those it promised: part with it. */
+    /** Disconnect this peer, which sent an invalid block or none of the blocks it advertised. */
     record Blame(ConnectionId peer, String reason) implements SyncEffect {}
 }

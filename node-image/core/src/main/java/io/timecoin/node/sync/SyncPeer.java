@@ -4,11 +4,11 @@ import io.timecoin.node.crypto.NodeId;
 import java.util.Optional;
 
 /**
- * What is known of one peer that serves blocks.
+ * The sync state of one peer that serves blocks.
  *
- * @param faults requests that it left unanswered, answered wrongly or too slowly; peers with fewer are asked first
- * @param request the one request that it has not answered yet
- * @param askedAfter answers of all peers before this request
+ * @param faults number of unanswered, invalid or slow responses; peers with fewer are preferred
+ * @param request the request in flight, if any
+ * @param askedAfter number of responses received from all peers before this request was sent
  */
 record SyncPeer(
         NodeId node,
@@ -37,7 +37,7 @@ record SyncPeer(
         return new SyncPeer(node, member, chain, faults, Optional.empty(), askedAfter);
     }
 
-    /** A slow peer may still answer, and is asked after the others from now on. */
+    /** Lowers the peer's priority but keeps its request, which a slow peer may still answer. */
     SyncPeer demoted() {
         return new SyncPeer(node, member, chain, faults + 1, request, askedAfter);
     }
@@ -46,7 +46,7 @@ record SyncPeer(
         return idle().demoted().with(chain.afterTimeout());
     }
 
-    /** It sent something wrong, so nothing that it has said counts. */
+    /** Discards everything that the peer has reported, because it sent invalid data. */
     SyncPeer atFault() {
         return idle().demoted().with(PeerChain.UNKNOWN);
     }

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The peers that serve blocks: what each has, what it is asked for, and its faults, which outlast its connection. */
+/** Tracks the peers that serve blocks: their heights, their requests and their faults, which survive reconnection. */
 final class SyncPeers {
-    /** Peers whose faults wait for their return: more than a node has connections. */
+    /** Maximum number of disconnected peers whose faults are remembered: more than a node has connections. */
     private static final int REMEMBERED = 256;
 
     private final NavigableMap<ConnectionId, SyncPeer> peers = new TreeMap<>();
@@ -26,7 +26,7 @@ final class SyncPeers {
         peers.put(id, SyncPeer.connected(node, member, faults.getOrDefault(node, 0)));
     }
 
-    /** Returns whether the peer was there. */
+    /** Removes the peer and returns whether it was known. */
     boolean remove(ConnectionId id) {
         SyncPeer gone = peers.remove(id);
         if (gone == null) {
@@ -39,7 +39,7 @@ final class SyncPeers {
         return true;
     }
 
-    /** Returns whether the peer is there. */
+    /** Updates the peer and returns whether it is known. */
     boolean update(ConnectionId id, UnaryOperator<SyncPeer> change) {
         return peers.computeIfPresent(id, (_, known) -> change.apply(known)) != null;
     }
@@ -67,12 +67,12 @@ final class SyncPeers {
         return peers.values().stream().filter(SyncPeer::member).map(SyncPeer::chain);
     }
 
-    /** Whether more than half have said how far their chains go. */
+    /** Whether more than half of the peers have reported their height. */
     boolean haveMostAnswered() {
         return 2 * chains().filter(PeerChain::answered).count() > peers.size();
     }
 
-    /** Of the fitting peers without a request, the one with the fewest faults. */
+    /** Returns the matching idle peer with the fewest faults. */
     Optional<ConnectionId> idle(Predicate<SyncPeer> fits) {
         return peers.entrySet().stream()
                 .filter(entry -> entry.getValue().request().isEmpty())
@@ -81,7 +81,7 @@ final class SyncPeers {
                 .map(Map.Entry::getKey);
     }
 
-    /** A request on a mere claim does not count: a stranger could delay every block with one. */
+    /** Whether the height is in flight. Requests on mere claims do not count, or any peer could delay blocks. */
     boolean isRequested(long height) {
         return peers.values().stream()
                 .flatMap(peer ->
@@ -96,7 +96,7 @@ final class SyncPeers {
         return peers.values().stream().filter(peer -> peer.request().isPresent()).count();
     }
 
-    /** The voters that have said how far their chains go. */
+    /** Counts the voters that have reported their height. */
     long answeredMembers() {
         return peers.values().stream()
                 .filter(peer -> peer.member() && peer.chain().answered())

@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Limits of fetching blocks, and what is known of them beforehand.
+ * The settings of block sync.
  *
- * @param askAtMost how long a node that starts asks its peers for their heights before it takes part (consensus.md,
- *     Blocks)
- * @param requestTimeout how long a peer may take to answer a request before another is asked
- * @param trusted the block without which no chain is this network's
- * @param keptBlocks so many of the newest blocks are wanted; older ones are not fetched once the state is there
+ * @param askAtMost how long a starting node queries its peers' heights before it joins consensus (consensus.md, Blocks)
+ * @param requestTimeout how long a peer may take to respond before the request is reassigned
+ * @param trusted a block that the chain must contain
+ * @param keptBlocks number of latest blocks to retain; older ones are not backfilled
  * @param recoveries the recovery records that the owner accepts when the node starts
- * @param mirror whether the node only copies the chain for a backup. It offers its blocks to nobody, because a rewind may
+ * @param mirror whether the node only copies the chain for a backup. It does not serve its blocks, because a rewind may
  *     have dropped them since its last run
  */
 public record SyncSettings(
@@ -24,19 +23,19 @@ public record SyncSettings(
         long keptBlocks,
         List<RecoveryId> recoveries,
         boolean mirror) {
-    /** Most blocks of one request: what reference nodes answer at most (protocol.md, Messages). */
+    /** Maximum blocks per request, which is the most that a reference node returns (protocol.md, Messages). */
     public static final int BLOCKS_PER_REQUEST = 101;
 
-    /** Most requests ahead of the head, so that few blocks wait in memory for an earlier one. */
+    /** Maximum number of requests ahead of the head, which bounds the blocks buffered out of order. */
     public static final int REQUESTS_AHEAD = 4;
 
-    /** A peer that has not answered when the others have so many times since holds them up. */
+    /** A peer counts as stalling once this many responses from others have arrived since its request was sent. */
     public static final int OVERTAKEN_BY = 3;
 
-    /** From 5 s to 80 s, in which a link of 2 Mbit/s carries the longest line. */
+    /** Raises the timeout from 5 s to 80 s, enough for the longest line on a 2 Mbit/s link. */
     private static final int MAX_DOUBLINGS = 4;
 
-    /** All blocks are wanted, and none is known beforehand. */
+    /** Retains all blocks and has no trusted checkpoint. */
     public static final SyncSettings DEFAULT =
             new SyncSettings(
                     Duration.ofSeconds(2),
@@ -47,19 +46,19 @@ public record SyncSettings(
                     false);
 
     /**
-     * How long a peer may take that has been at fault so often. It doubles with each fault: on a slow link, a full block
-     * never arrives within the first timeout.
+     * Returns the request timeout for a peer with this many faults. It doubles with each fault, because on a slow link
+     * a full block never arrives within the initial timeout.
      */
     Duration requestTimeout(int faults) {
         return requestTimeout.multipliedBy(1L << Math.min(faults, MAX_DOUBLINGS));
     }
 
-    /** The same, with a block that is known to be of the chain. */
+    /** Returns a copy with this trusted checkpoint. */
     public SyncSettings withTrusted(Optional<Checkpoint> block) {
         return new SyncSettings(askAtMost, requestTimeout, block, keptBlocks, recoveries, mirror);
     }
 
-    /** The same, with so many of the newest blocks wanted. */
+    /** Returns a copy that retains this many of the latest blocks. */
     public SyncSettings withKeptBlocks(long blocks) {
         return new SyncSettings(askAtMost, requestTimeout, trusted, blocks, recoveries, mirror);
     }

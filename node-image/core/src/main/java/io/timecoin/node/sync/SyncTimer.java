@@ -2,17 +2,17 @@ package io.timecoin.node.sync;
 
 import io.timecoin.node.peers.ConnectionId;
 
-/** Timers of fetching blocks. */
+/** The timers of block sync. */
 public sealed interface SyncTimer {
-    /** The node has asked long enough and goes on with what it knows. */
+    /** The initial height query has timed out; the node continues with the responses it has. */
     record AskedLongEnough() implements SyncTimer {}
 
-    /** Blocks have arrived that are to be appended; due at once. */
+    /** Downloaded blocks are ready to append; fires immediately. */
     record BlocksArrived() implements SyncTimer {}
 
-    /** The peer's time to answer a request for old blocks is over. */
+    /** A backfill request has timed out. */
     record BackfillExpired(ConnectionId peer, long endHeight) implements SyncTimer {}
 
-    /** The peer's time to answer a request for blocks is over. */
+    /** A block request has timed out. */
     record RequestExpired(ConnectionId peer, long startHeight) implements SyncTimer {}
 }

@@ -1,4 +1,4 @@
-/** Which blocks a node lacks, whom it asks for them, and when it may take part in consensus. */
+/** Block sync: finds and downloads missing blocks, and decides when the node has caught up to join consensus. */
 @NullMarked
 package io.timecoin.node.sync;
 

@@ -21,7 +21,7 @@ import io.timecoin.node.wire.BlockMessage.GetGenesisHash;
 import io.timecoin.node.wire.JsonVariants.Variant;
 import java.util.List;
 
-/** {@link BlockMessage} in JSON. */
+/** Defines the JSON encoding of {@link BlockMessage}. */
 final class BlockJson {
     static final List<Variant<? extends Message>> KINDS =
             List.of(

@@ -5,13 +5,13 @@ import io.timecoin.node.crypto.Hash;
 import java.util.List;
 import java.util.Optional;
 
-/** Messages that ask for blocks and heights, and those that carry them. */
+/** Messages that request and carry blocks and heights. */
 public sealed interface BlockMessage extends Message {
     record GetBlockHeight() implements BlockMessage {}
 
     record BlockHeightResponse(long height) implements BlockMessage {}
 
-    /** Asks for the blocks of both heights and all between; at most 101 are answered. */
+    /** Requests an inclusive range of blocks; at most 101 are returned. */
     record GetBlocks(long startHeight, long endHeight) implements BlockMessage {}
 
     record BlocksResponse(List<Block> blocks) implements BlockMessage {
@@ -37,9 +37,9 @@ public sealed interface BlockMessage extends Message {
     record GetBlockHash(long height) implements BlockMessage {}
 
     /**
-     * The answer to {@link GetBlockHash}.
+     * The response to {@link GetBlockHash}.
      *
-     * @param hash empty where the sender has no block of that height
+     * @param hash empty if the sender has no block at that height
      */
     record BlockHashResponse(long height, Optional<Hash> hash) implements BlockMessage {}
 

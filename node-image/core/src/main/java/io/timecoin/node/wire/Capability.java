@@ -1,35 +1,35 @@
 package io.timecoin.node.wire;
 
-/** What a node can do beyond protocol v1, as announced in {@link NodeHello#capabilities()}. */
+/** The extensions to protocol v1 that a node can announce in {@link NodeHello#capabilities()}. */
 public final class Capability {
     /**
-     * Rounds between better nodes: the extensions of {@link ConsensusMessage} and all of {@link
-     * ExtensionMessage}. The number grows with every change that an older node would misread.
+     * Round-based consensus: the extensions of {@link ConsensusMessage} and all of {@link ExtensionMessage}. The
+     * version is incremented for every change that an older node would misread.
      */
     public static final String CONSENSUS = "consensus/1";
 
     /** Instant finality of transactions: {@link FinalityMessage}. */
     public static final String FINALITY = "finality/1";
 
-    /** Sets of masternodes that change: {@link FinalityMessage.LockReports} and {@link FinalityMessage.GetLockReports}. */
+    /** Voter set changes: {@link FinalityMessage.LockReports} and {@link FinalityMessage.GetLockReports}. */
     public static final String MEMBERSHIP = "membership/1";
 
     /** Reads messages in {@link Encoding#CBOR} once the handshake is done. */
     public static final String COMPACT = "compact/1";
 
-    /** Masternodes that ask before they stop: {@link StopMessage}. */
+    /** Coordinated shutdown: {@link StopMessage}. */
     public static final String STOPPING = "stopping/1";
 
-    /** Tells the text of its genesis: {@link GenesisMessage}. */
+    /** Serves its genesis document: {@link GenesisMessage}. */
     public static final String GENESIS = "genesis/1";
 
-    /** Passes on what masternodes sign to peers that lack them: {@link PassOn}. */
+    /** Relays masternodes' signed messages to peers that are not connected to them: {@link PassOn}. */
     public static final String RELAY = "relay/1";
 
-    /** Takes what masternodes say of their address and their rules: {@link MemberNotice}. */
+    /** Accepts masternodes' announcements of their address and rule set: {@link MemberNotice}. */
     public static final String NOTICES = "notices/1";
 
-    /** Takes proposals that name their payments by txid: {@link ExtensionMessage.CompactProposal}. */
+    /** Accepts proposals that list their payments by txid: {@link ExtensionMessage.CompactProposal}. */
     public static final String PROPOSALS = "proposals/1";
 
     /** Admits final payments with any number of ancestors in its mempool. */

@@ -24,7 +24,7 @@ import io.timecoin.node.chain.UtxoState.Unspent;
 import io.timecoin.node.crypto.Bytes;
 import java.util.List;
 
-/** Blocks, transactions and outputs in JSON (protocol.md, Types). */
+/** Defines the JSON encoding of blocks, transactions and outputs (protocol.md, Types). */
 final class ChainJson {
     private static final JsonType<Bytes> SCRIPT = JsonBytes.atMost(WireLimits.SCRIPT_BYTES);
 

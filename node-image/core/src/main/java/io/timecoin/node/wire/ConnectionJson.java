@@ -17,7 +17,7 @@ import io.timecoin.node.wire.ConnectionMessage.Version;
 import io.timecoin.node.wire.JsonVariants.Variant;
 import java.util.List;
 
-/** {@link ConnectionMessage} in JSON. */
+/** Defines the JSON encoding of {@link ConnectionMessage}. */
 final class ConnectionJson {
     private static final JsonType<String> NAME = text(WireLimits.NAME);
     private static final JsonType<String> ADDRESS = text(WireLimits.ADDRESS);

@@ -5,14 +5,14 @@ import io.timecoin.node.crypto.Signature;
 import java.util.List;
 import java.util.Optional;
 
-/** Messages that open, watch and describe a connection, and those that exchange peers. */
+/** Messages for the handshake, keepalive and peer exchange. */
 public sealed interface ConnectionMessage extends Message {
     /**
-     * The first line of the side that dialled.
+     * The dialer's first message.
      *
      * @param magic four bytes, {@link #MAGIC} on every network
-     * @param network a name that reference nodes only log
-     * @param node who we are; reference nodes neither send nor read it
+     * @param network the network's name, which reference nodes only log
+     * @param node the sender's identity; reference nodes neither send nor read it
      */
     record Handshake(Bytes magic, int protocolVersion, String network, Optional<NodeHello> node)
             implements ConnectionMessage {
@@ -24,20 +24,20 @@ public sealed interface ConnectionMessage extends Message {
     }
 
     /**
-     * The answer to a handshake.
+     * The reply to a handshake.
      *
-     * @param messageType {@code Handshake}, or {@code Encrypt} where both sides can and the handshake is to begin
-     *     anew inside TLS; nothing else is ever acknowledged
-     * @param node who the accepting side is
-     * @param signature proof that the sender owns its key, over both nonces, both ids, the genesis
-     *     and, on an encrypted connection, what binds it
+     * @param messageType {@code Handshake}, or {@code Encrypt} if both sides support TLS and the handshake must restart
+     *     inside it; {@code KeyUsedTwice} warns of a duplicate key
+     * @param node the acceptor's identity
+     * @param signature proof that the sender owns its key, over both nonces, both ids, the genesis and, on an encrypted
+     *     connection, the channel binding
      */
     record Ack(String messageType, Optional<NodeHello> node, Optional<Signature> signature)
             implements ConnectionMessage {}
 
     record Ping(long nonce, long timestamp) implements ConnectionMessage {}
 
-    /** The answer to a ping of the same nonce, with the sender's own time. */
+    /** The reply to the ping with the same nonce, carrying the sender's own time. */
     record Pong(long nonce, long timestamp) implements ConnectionMessage {}
 
     record GetPeers() implements ConnectionMessage {}
@@ -53,7 +53,7 @@ public sealed interface ConnectionMessage extends Message {
         }
     }
 
-    /** Known to the protocol, sent by nobody. */
+    /** Defined by the protocol, but never sent. */
     record Version(
             String version,
             String commitDate,

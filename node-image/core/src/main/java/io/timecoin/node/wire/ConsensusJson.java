@@ -25,7 +25,7 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** {@link ConsensusMessage} in JSON. */
+/** Defines the JSON encoding of {@link ConsensusMessage}. */
 final class ConsensusJson {
     private static final JsonType<String> MASTERNODE = text(WireLimits.ADDRESS);
     private static final JsonType<Bytes> SIGNATURE =
@@ -163,7 +163,7 @@ final class ConsensusJson {
         });
     }
 
-    /** An extension is there with all of its fields or not at all. */
+    /** Builds an extension if all its fields are present; rejects a partial one. */
     private static <E> Optional<E> allOrNone(Supplier<E> extension, Optional<?>... fields) {
         long present = Stream.of(fields).filter(Optional::isPresent).count();
         if (present == 0) {

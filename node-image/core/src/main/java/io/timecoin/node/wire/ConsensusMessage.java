@@ -8,27 +8,27 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Messages by which masternodes agree on a block.
+ * Messages that masternodes use to agree on a block.
  *
- * <p>Those with an extension are ours and go only to peers that announced {@link
- * Capability#CONSENSUS}: a reference node stops for ever on a proposal (protocol.md, Reference nodes). In ours, texts
- * that name a masternode are the hexadecimal digits of its public key.
+ * <p>Messages with an extension are sent only to peers that announced {@link Capability#CONSENSUS}, because a reference
+ * node hangs permanently on a proposal (protocol.md, Reference nodes). In extended messages, a masternode is identified
+ * by its hex-encoded public key.
  */
 public sealed interface ConsensusMessage extends Message {
     record ConsensusQuery(long height, Hash blockHash) implements ConsensusMessage {}
 
     /**
-     * The answer to {@link ConsensusQuery}.
+     * The response to {@link ConsensusQuery}.
      *
-     * @param theirHash 32 zeros where the sender has no block of that height
+     * @param theirHash 32 zero bytes if the sender has no block at that height
      */
     record ConsensusQueryResponse(boolean agrees, long height, Hash theirHash)
             implements ConsensusMessage {}
 
     /**
-     * A leader's block for a height.
+     * A leader's proposed block for a height.
      *
-     * @param signature of any length in protocol v1; 64 bytes in ours
+     * @param signature any length in protocol v1; 64 bytes in an extended proposal
      */
     record BlockProposal(
             Block block,
@@ -68,7 +68,7 @@ public sealed interface ConsensusMessage extends Message {
     record CommitSignature(String voter, Bytes signature) {}
 
     /**
-     * What justifies a proposal.
+     * The justification of a proposal.
      *
      * @param validRound the round whose prevotes the proposer has seen for this block, if any
      * @param justification those prevotes: the proof of lock
@@ -80,17 +80,17 @@ public sealed interface ConsensusMessage extends Message {
     }
 
     /**
-     * What a vote is for.
+     * The round, phase and resulting state that a vote applies to.
      *
-     * @param round from 0
+     * @param round zero-based
      * @param utxo digest of the UTXO set after the block; zero in prevotes and for nil
      */
     record VoteExtension(int round, VotePhase phase, Hash utxo) {}
 
     /**
-     * What the precommits of a certificate have in common.
+     * The fields that all precommits of a certificate share.
      *
-     * @param round from 0
+     * @param round zero-based
      * @param utxo digest of the UTXO set after the block
      */
     record CommitExtension(int round, Hash utxo) {}

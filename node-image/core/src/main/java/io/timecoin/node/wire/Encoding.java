@@ -1,12 +1,12 @@
 package io.timecoin.node.wire;
 
-/** How a message is written; who reads one tells them apart by the first bytes. */
+/** The wire encoding of a message. The receiver detects it from the first bytes. */
 public enum Encoding {
-    /** A line of JSON, byte for byte as the reference writes it: for every peer. */
+    /** A line of JSON, byte for byte as the reference node writes it. Every peer supports it. */
     JSON,
     /**
-     * CBOR (RFC 8949) behind the tag that says so, for peers that announced {@link Capability#COMPACT}: the same values,
-     * with bytes as byte strings and the records of protocol v1 without the names of their fields.
+     * Self-described CBOR (RFC 8949), for peers that announced {@link Capability#COMPACT}. It carries the same values,
+     * with bytes as byte strings and protocol v1 records without field names.
      */
     CBOR
 }

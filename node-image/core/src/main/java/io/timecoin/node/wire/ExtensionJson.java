@@ -16,7 +16,7 @@ import io.timecoin.node.wire.GenesisMessage.GetGenesis;
 import io.timecoin.node.wire.JsonVariants.Variant;
 import java.util.List;
 
-/** {@link ExtensionMessage} and {@link GenesisMessage} in JSON. */
+/** Defines the JSON encoding of {@link ExtensionMessage} and {@link GenesisMessage}. */
 final class ExtensionJson {
     private static final JsonType<CertifiedBlockData> CERTIFIED_BLOCK =
             JsonStruct.named(f -> {

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Kinds that protocol v1 does not have. They go only to peers that announced {@link
- * Capability#CONSENSUS}: a reference node bans for unknown names.
+ * Sync and proposal messages that extend protocol v1. They are sent only to peers that announced {@link
+ * Capability#CONSENSUS}, because a reference node bans the sender of an unknown message.
  */
 public sealed interface ExtensionMessage extends Message {
     record GetChainStatus() implements ExtensionMessage {}
 
     /**
-     * How far the sender's chain goes.
+     * The sender's chain head.
      *
      * @param certificate proof of that head; empty at height 0
-     * @param lowestHeight the lowest block above the first that the sender still has; empty where it has all
+     * @param lowestHeight the lowest block above genesis that the sender still has; empty if it has all blocks
      */
     record ChainStatus(
             long height,
@@ -28,13 +28,13 @@ public sealed interface ExtensionMessage extends Message {
             Optional<Long> lowestHeight)
             implements ExtensionMessage {}
 
-    /** Asks for the blocks of both heights and all between, each with its certificate. */
+    /** Requests an inclusive range of blocks, each with its certificate. */
     record GetCertifiedBlocks(long startHeight, long endHeight) implements ExtensionMessage {}
 
     /**
-     * The answer to {@link GetCertifiedBlocks}.
+     * The response to {@link GetCertifiedBlocks}.
      *
-     * @param blocks in ascending height; as many of those asked for as fit into a line
+     * @param blocks in ascending height; as many of the requested blocks as fit in a line
      */
     record CertifiedBlocks(List<CertifiedBlockData> blocks) implements ExtensionMessage {
         public CertifiedBlocks {
@@ -45,15 +45,15 @@ public sealed interface ExtensionMessage extends Message {
     /** A block and the precommits that decided it. */
     record CertifiedBlockData(Block block, BlockCommit certificate) {}
 
-    /** Asks for a proposal that others vote for and that the sender lacks. */
+    /** Requests a proposal that others are voting for and that the sender lacks. */
     record GetBlockProposal(long height, Hash blockHash) implements ExtensionMessage {}
 
     /**
-     * A proposal that names its payments by txid, because the receiver holds them already. Only to peers that announced
-     * {@link Capability#PROPOSALS}.
+     * A proposal that lists its payments by txid, because the receiver already has them. Sent only to peers that
+     * announced {@link Capability#PROPOSALS}.
      *
      * @param outline the proposal with only the coinbase in its block; the signature covers the whole block
-     * @param txids of the transactions after the coinbase, in order
+     * @param txids the transactions after the coinbase, in order
      */
     record CompactProposal(ConsensusMessage.BlockProposal outline, List<Hash> txids)
             implements ExtensionMessage {
@@ -61,7 +61,7 @@ public sealed interface ExtensionMessage extends Message {
             txids = List.copyOf(txids);
         }
 
-        /** The compact form of a proposal whose block has a coinbase. */
+        /** Returns the compact form of a proposal whose block has a coinbase. */
         public static CompactProposal of(ConsensusMessage.BlockProposal whole) {
             List<Transaction> all = whole.block().transactions();
             return new CompactProposal(
@@ -69,7 +69,7 @@ public sealed interface ExtensionMessage extends Message {
                     all.stream().skip(1).map(Transaction::txid).toList());
         }
 
-        /** The whole proposal, given the transactions that {@link #txids} names. */
+        /** Rebuilds the full proposal from the transactions that {@link #txids} lists. */
         public ConsensusMessage.BlockProposal expand(List<Transaction> payments) {
             return withTransactions(
                     outline,

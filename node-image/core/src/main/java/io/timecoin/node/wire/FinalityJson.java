@@ -20,7 +20,7 @@ import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.node.wire.JsonVariants.Variant;
 import java.util.List;
 
-/** {@link FinalityMessage} in JSON. */
+/** Defines the JSON encoding of {@link FinalityMessage}. */
 final class FinalityJson {
     private static final JsonType<PathStep> PATH_STEP =
             JsonStruct.tuple(f -> {

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Approvals of transactions and their certificates. They go only to peers that announced {@link Capability#FINALITY}: a
- * reference node bans for unknown names.
+ * Messages that carry transaction approvals and certificates. They are sent only to peers that announced {@link
+ * Capability#FINALITY}, because a reference node bans the sender of an unknown message.
  */
 public sealed interface FinalityMessage extends Message {
     /**
-     * A masternode approves transactions with one signature.
+     * A masternode's approval of several transactions with one signature.
      *
-     * @param set number of the set of masternodes that the approval is given in
+     * @param set number of the voter set in which the approval is given
      */
     record TransactionApprovals(long set, List<Hash> txids, PublicKey voter, Signature signature)
             implements FinalityMessage {
@@ -25,12 +25,12 @@ public sealed interface FinalityMessage extends Message {
     }
 
     /**
-     * A part of what a masternode has locked in a set that is over. Only to peers that announced {@link
+     * One part of a masternode's lock report for an ended set. Sent only to peers that announced {@link
      * Capability#MEMBERSHIP}.
      *
-     * @param set number of the set
-     * @param whole hash of all transactions of the report
-     * @param takenOver signature of a masternode that has taken over the locks of the set; older nodes skip it
+     * @param set number of the voter set
+     * @param whole hash of all transactions in the report
+     * @param takenOver signature of a masternode that has taken over the set's locks; older nodes ignore it
      */
     record LockReports(
             long set,
@@ -47,17 +47,17 @@ public sealed interface FinalityMessage extends Message {
         }
     }
 
-    /** Asks for {@link LockReports} of the receiver about a set. */
+    /** Requests the receiver's {@link LockReports} for a set. */
     record GetLockReports(long set) implements FinalityMessage {}
 
-    /** Asks for transactions and their certificates. */
+    /** Requests transactions and their certificates. */
     record GetFinality(List<Hash> txids) implements FinalityMessage {
         public GetFinality {
             txids = List.copyOf(txids);
         }
     }
 
-    /** The answer to {@link GetFinality}: what the sender has of it and an answer may hold. */
+    /** The response to {@link GetFinality}: the requested transactions that the sender has, as many as fit. */
     record FinalityProofs(List<FinalityProof> proofs) implements FinalityMessage {
         public FinalityProofs {
             proofs = List.copyOf(proofs);
@@ -65,16 +65,16 @@ public sealed interface FinalityMessage extends Message {
     }
 
     /**
-     * A transaction that is in no block yet.
+     * A transaction that is not in a block yet.
      *
-     * @param certificate where a quorum has approved it
+     * @param certificate present if a quorum has approved it
      */
     record FinalityProof(Transaction transaction, Optional<CertificateData> certificate) {}
 
     /**
-     * Approvals of a quorum.
+     * The approvals of a quorum.
      *
-     * @param set number of the set of masternodes
+     * @param set number of the voter set
      */
     record CertificateData(long set, List<ApprovalData> approvals) {
         public CertificateData {
@@ -82,7 +82,7 @@ public sealed interface FinalityMessage extends Message {
         }
     }
 
-    /** One approval: the signature covers the root that the path leads to. */
+    /** One approval; the signature covers the Merkle root that the path leads to. */
     record ApprovalData(PublicKey voter, Signature signature, List<PathStep> path) {
         public ApprovalData {
             path = List.copyOf(path);
@@ -90,9 +90,9 @@ public sealed interface FinalityMessage extends Message {
     }
 
     /**
-     * One level of a path.
+     * One level of a Merkle path.
      *
-     * @param left whether the sibling stands on the left
+     * @param left whether the sibling is on the left
      */
     record PathStep(boolean left, Hash sibling) {}
 }

@@ -4,25 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a node that knows only the hash of its genesis comes to the text. They go only to peers that announced {@link
- * Capability#GENESIS}: others do not know their names.
+ * Messages with which a node that knows only the genesis hash downloads the genesis document. They are sent only to
+ * peers that announced {@link Capability#GENESIS}.
  */
 public sealed interface GenesisMessage extends Message {
-    /** Asks for the settings of the network. */
+    /** Requests the network's genesis settings. */
     record GetGenesis() implements GenesisMessage {}
 
     /**
-     * The answer to {@link GetGenesis}. Nothing says that it is true but its hash.
+     * The response to {@link GetGenesis}. The receiver must verify it against the genesis hash.
      *
-     * @param parts of the settings in JSON, to be joined; no text on the wire may be as long as the settings of a large
-     *     network
+     * @param parts chunks of the JSON settings, to be concatenated; the settings of a large network exceed the limit
+     *     for a single string
      */
     record GenesisText(List<String> parts) implements GenesisMessage {
         public GenesisText {
             parts = List.copyOf(parts);
         }
 
-        /** The text in as many parts as it needs, none of which ends within a character. */
+        /** Splits the text into chunks, never within a surrogate pair. */
         public static GenesisText of(String text) {
             List<String> parts = new ArrayList<>();
             int start = 0;
@@ -37,7 +37,7 @@ public sealed interface GenesisMessage extends Message {
             return new GenesisText(parts);
         }
 
-        /** The whole text. */
+        /** Returns the concatenated text. */
         public String settings() {
             return String.join("", parts);
         }

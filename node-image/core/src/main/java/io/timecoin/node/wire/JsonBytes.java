@@ -7,9 +7,9 @@ import io.timecoin.node.crypto.Bytes;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Bytes as an array of decimal numbers (protocol.md, JSON), or as a byte string where the form has them. */
+/** Encodes bytes as an array of decimal numbers (protocol.md, JSON), or as a byte string in CBOR. */
 final class JsonBytes implements JsonType<Bytes> {
-    /** What is set aside before the length is known: most scripts are addresses of 38 bytes. */
+    /** Initial buffer size, before the length is known; most scripts are 38-byte addresses. */
     private static final int FIRST_CAPACITY = 64;
 
     private static final int MAX_BYTE = 255;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.math.BigInteger;
 
-/** Integers without fraction, exponent or minus zero (protocol.md, JSON). */
+/** Encodes integers, rejecting fractions, exponents and negative zero (protocol.md, JSON). */
 final class JsonNumbers {
     private static final long MAX_U32 = 0xFFFF_FFFFL;
 
@@ -73,7 +73,7 @@ final class JsonNumbers {
 
     private JsonNumbers() {}
 
-    /** Reads an integer between two bounds, both allowed. */
+    /** Reads an integer within inclusive bounds. */
     static long readInteger(JsonParser in, long least, long most) throws IOException {
         requireInteger(in);
         if (in.getNumberType() == NumberType.BIG_INTEGER) {

@@ -2,7 +2,7 @@ package io.timecoin.node.wire;
 
 import com.fasterxml.jackson.core.JsonParser;
 
-/** Ends the reading of a line that is refused. Without a stack trace: a peer decides how often. */
+/** Aborts the parsing of an invalid line. It has no stack trace, because a peer controls how often it is thrown. */
 final class JsonRefusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -17,7 +17,7 @@ final class JsonRefusal extends RuntimeException {
         return fault;
     }
 
-    /** Refuses what the parser stands at; the detail says where that is. */
+    /** Creates an exception for the parser's current token, prefixing the message with its JSON pointer. */
     static JsonRefusal at(JsonParser in, LineFault fault, String problem) {
         String place = in.getParsingContext().pathAsPointer().toString();
         return new JsonRefusal(fault, place.isEmpty() ? problem : place + ": " + problem);

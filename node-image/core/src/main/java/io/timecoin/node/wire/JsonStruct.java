@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record whose components are fields: an object with names, or a tuple without. CBOR leaves the names out where the
- * record has no field of ours, whose place may be empty.
+ * Encodes a record as an object with named fields or as a tuple. CBOR omits the names unless the record has extension
+ * fields, which may be absent.
  *
- * <p>As protocol.md, JSON asks, an object's fields may come in any order or as an array without names;
- * unknown ones are skipped; missing and repeated ones are refused.
+ * <p>As protocol.md, JSON requires, an object's fields may arrive in any order or as an array without names. Unknown
+ * fields are skipped; missing and repeated ones are rejected.
  */
 final class JsonStruct<R> implements JsonType<R> {
     private final boolean tuple;
@@ -32,9 +32,9 @@ final class JsonStruct<R> implements JsonType<R> {
     }
 
     /**
-     * Named fields.
+     * Defines a record with named fields.
      *
-     * @param declaration declares the fields in wire order and returns what makes the record of them
+     * @param declaration declares the fields in wire order and returns the function that builds the record
      */
     static <R> JsonType<R> named(Function<Fields<R>, Function<Row, R>> declaration) {
         Fields<R> fields = new Fields<>();
@@ -42,7 +42,7 @@ final class JsonStruct<R> implements JsonType<R> {
         return new JsonStruct<>(false, fields.declared, maker);
     }
 
-    /** Unnamed fields: an array of exactly as many elements. */
+    /** Defines a record with unnamed fields, encoded as an array of exactly that length. */
     static <R> JsonType<R> tuple(Function<Fields<R>, Function<Row, R>> declaration) {
         Fields<R> fields = new Fields<>();
         Function<Row, R> maker = declaration.apply(fields);
@@ -94,7 +94,7 @@ final class JsonStruct<R> implements JsonType<R> {
         }
     }
 
-    /** Fields of protocol v1 only, all of them: what we add has a name. */
+    /** Reads the array form, which has every protocol v1 field and no extension fields; those need names. */
     private void readArray(JsonParser in, @Nullable Object[] values) throws IOException {
         for (int i = 0; i < fields.size() && !fields.get(i).extra(); i++) {
             if (in.nextToken() == JsonToken.END_ARRAY) {
@@ -145,12 +145,12 @@ final class JsonStruct<R> implements JsonType<R> {
     }
 
     /**
-     * One field.
+     * The definition of one field.
      *
-     * @param extra whether protocol v1 lacks it
-     * @param whenMissing null where the field is required
+     * @param extra whether it is an extension to protocol v1
+     * @param whenMissing the default value, or null if the field is required
      * @param isThere whether a record has a value for it
-     * @param writer of the value alone
+     * @param writer writes the value without its name
      */
     private record Field<R>(
             String name,
@@ -160,25 +160,25 @@ final class JsonStruct<R> implements JsonType<R> {
             Predicate<R> isThere,
             FieldWriter<R> writer) {}
 
-    /** Where a declared field's value stands in a row. */
+    /** The index of a declared field's value in a row. */
     record Key<T>(int index, JsonType<T> type) {}
 
-    /** Takes the declaration of fields. */
+    /** Collects field declarations. */
     static final class Fields<R> {
         private final List<Field<R>> declared = new ArrayList<>();
 
-        /** A field that every line has. */
+        /** Declares a required field. */
         <T> Key<T> required(String name, JsonType<T> type, Function<R, T> get) {
             return add(name, type, null, get);
         }
 
-        /** A field of protocol v1 that may be missing or null; written as null. */
+        /** Declares a protocol v1 field that may be missing or null; an absent value is written as null. */
         <T> Key<Optional<T>> optional(String name, JsonType<T> type, Function<R, Optional<T>> get) {
             JsonType<Optional<T>> nullable = JsonTypes.optional(type);
             return add(name, nullable, Optional.empty(), get);
         }
 
-        /** A field of ours that reference nodes skip; written only when present. */
+        /** Declares an extension field, which reference nodes ignore; it is written only when present. */
         <T> Key<Optional<T>> extra(String name, JsonType<T> type, Function<R, Optional<T>> get) {
             JsonType<Optional<T>> present = type.map(Optional::of, Optional::orElseThrow);
             return add(
@@ -192,7 +192,7 @@ final class JsonStruct<R> implements JsonType<R> {
                     present);
         }
 
-        /** An element of a tuple. */
+        /** Declares a tuple element. */
         <T> Key<T> element(JsonType<T> type, Function<R, T> get) {
             return add("element " + declared.size(), type, null, get);
         }
@@ -224,8 +224,8 @@ final class JsonStruct<R> implements JsonType<R> {
             this.values = values;
         }
 
-        /** The value that was read for a field. */
-        // A key of type T is only made together with the field whose JsonType<T> fills its place.
+        /** Returns the value that was read for a field. */
+        // A Key<T> is only created together with the field whose JsonType<T> fills its slot.
         @SuppressWarnings({"unchecked", "NullAway"})
         <T> T get(Key<T> key) {
             return (T) values[key.index()];

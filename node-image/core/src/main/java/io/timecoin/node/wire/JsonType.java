@@ -5,22 +5,21 @@ import com.fasterxml.jackson.core.JsonParser;
 import java.io.IOException;
 import java.util.function.Function;
 
-/** How one type of value stands in JSON. */
+/** Reads and writes values of one type in JSON or CBOR. */
 interface JsonType<T> {
     /**
-     * Reads the value whose first token is the parser's current one; its last token is current
-     * afterwards.
+     * Reads the value that starts at the parser's current token, and leaves the parser on its last token.
      *
-     * @throws JsonRefusal if it is no such value
+     * @throws JsonRefusal if the input is not a valid value of this type
      */
     T read(JsonParser in) throws IOException;
 
     void write(JsonGenerator out, T value) throws IOException;
 
     /**
-     * Another type in the same form.
+     * Derives a type that has the same encoding.
      *
-     * @param from may throw IllegalArgumentException for a value that the other type does not have
+     * @param from may throw IllegalArgumentException for a value that is invalid for the derived type
      */
     default <U> JsonType<U> map(Function<T, U> from, Function<U, T> to) {
         JsonType<T> form = this;

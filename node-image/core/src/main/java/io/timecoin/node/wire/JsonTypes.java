@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The simple types of the protocol and the ways to combine them (protocol.md, JSON). */
+/** Defines the protocol's primitive types and their combinators (protocol.md, JSON). */
 final class JsonTypes {
     static final JsonType<Boolean> BOOL =
             new JsonType<>() {
@@ -54,13 +54,13 @@ final class JsonTypes {
     static final JsonType<PublicKey> PUBLIC_KEY_HEX =
             hex(PublicKey.LENGTH).map(JsonTypes::curvePoint, PublicKey::bytes);
 
-    /** The key of a masternode: it counts only if it is one of a set, and those are points of the curve. */
+    /** A voter's key. It needs no curve check, because it is only used if it is in a voter set of valid keys. */
     static final JsonType<PublicKey> MEMBER_KEY_HEX =
             hex(PublicKey.LENGTH).map(PublicKey::new, PublicKey::bytes);
 
     private JsonTypes() {}
 
-    /** A text of at most so many characters. */
+    /** A string of at most {@code limit} characters. */
     static JsonType<String> text(int limit) {
         return new JsonType<>() {
             @Override
@@ -78,7 +78,7 @@ final class JsonTypes {
         };
     }
 
-    /** A constant by its name on the wire; like any variant without content, also as an object. */
+    /** An enum constant, by its wire name. Like any unit variant, it is also accepted in object form. */
     static <E extends Enum<E>> JsonType<E> constant(Class<E> type, Function<E, String> wireName) {
         List<E> constants = List.of(type.getEnumConstants());
         return new JsonType<>() {
@@ -116,7 +116,7 @@ final class JsonTypes {
         };
     }
 
-    /** So many bytes as a text of hexadecimal digits, the form of our own fields, or as a byte string. */
+    /** Fixed-length bytes as a hex string, the format of extension fields, or as a byte string in CBOR. */
     static JsonType<Bytes> hex(int length) {
         JsonType<Bytes> digits = text(2 * length).map(Bytes::fromHex, Bytes::toHex);
         JsonType<Bytes> byteString = JsonBytes.exactly(length);
@@ -135,7 +135,7 @@ final class JsonTypes {
         };
     }
 
-    /** An array of at most so many elements. */
+    /** An array of at most {@code limit} elements. */
     static <T> JsonType<List<T>> list(JsonType<T> element, int limit) {
         return new JsonType<>() {
             @Override
@@ -163,7 +163,7 @@ final class JsonTypes {
         };
     }
 
-    /** The value or null. */
+    /** A nullable value. */
     static <T> JsonType<Optional<T>> optional(JsonType<T> type) {
         return new JsonType<>() {
             @Override
@@ -190,7 +190,7 @@ final class JsonTypes {
         }
     }
 
-    /** Refuses a text that is too long or that no UTF-8 can hold, because of half a surrogate pair. */
+    /** Rejects a string that is too long or has an unpaired surrogate, which UTF-8 cannot encode. */
     static String requireText(JsonParser in, String text, int limit) {
         if (text.length() > limit) {
             throw JsonRefusal.at(in, LineFault.TOO_LONG, "at most " + limit + " characters");

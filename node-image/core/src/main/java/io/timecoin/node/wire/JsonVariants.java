@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * One of several records, told apart by name: a record without content is its name as a text, and one
- * with content an object with that single field (protocol.md, JSON).
+ * Encodes a tagged union of records. A record without content is its name as a string; one with content is an object
+ * with the name as its only field (protocol.md, JSON).
  *
- * @param <B> the sealed interface of the records; their simple names are the names on the wire
+ * @param <B> the sealed interface of the records, whose simple names are the wire names
  */
 final class JsonVariants<B> implements JsonType<B> {
     private final LineFault whenUnknown;
@@ -64,9 +64,9 @@ final class JsonVariants<B> implements JsonType<B> {
     }
 
     /**
-     * One of the records.
+     * One variant of the union.
      *
-     * @param bare the record where it has no content
+     * @param bare the only instance, if the record has no content
      */
     record Variant<V>(Class<V> type, Optional<V> bare, JsonType<V> content) {
         String name() {
@@ -107,7 +107,7 @@ final class JsonVariants<B> implements JsonType<B> {
         return new Variant<>(type, Optional.empty(), content);
     }
 
-    /** Null, which may stand as the content of a name without one. */
+    /** Encodes the content of a unit variant in object form, which is null. */
     private record Unit<V>(V value) implements JsonType<V> {
         @Override
         public V read(JsonParser in) throws IOException {

@@ -1,16 +1,16 @@
 package io.timecoin.node.wire;
 
-/** Why a line is no message. Metrics count them by name. */
+/** The reason a line could not be parsed as a message. Metrics use the constant names as labels. */
 public enum LineFault {
-    /** Nothing but white space. */
+    /** The line contains only whitespace. */
     EMPTY,
     NOT_UTF8,
     NOT_JSON,
-    /** A name that neither protocol v1 nor our extension has. */
+    /** The message name is in neither protocol v1 nor its extensions. */
     UNKNOWN_MESSAGE,
-    /** A field that is missing, repeated, of the wrong type or out of range. */
+    /** A field is missing, repeated, of the wrong type or out of range. */
     BAD_FIELD,
-    /** A line, text or byte sequence above its limit. */
+    /** A line, string or byte sequence exceeds its limit. */
     TOO_LONG,
     LIST_TOO_LONG
 }

@@ -19,7 +19,7 @@ import io.timecoin.node.wire.MasternodeMessage.MasternodesResponse;
 import io.timecoin.node.wire.MasternodeMessage.SlotCount;
 import java.util.List;
 
-/** {@link MasternodeMessage}, {@link MemberNotice} and {@link PassOn} in JSON. */
+/** Defines the JSON encoding of {@link MasternodeMessage}, {@link MemberNotice} and {@link PassOn}. */
 final class MasternodeJson {
     private static final JsonType<String> ADDRESS = text(WireLimits.ADDRESS);
 

@@ -26,9 +26,9 @@ public sealed interface MasternodeMessage extends Message {
             implements MasternodeMessage {}
 
     /**
-     * A sign of life.
+     * A masternode's heartbeat.
      *
-     * @param slots what the masternode knows of the chain; reference nodes neither send nor read it
+     * @param slots the masternode's count of missed slots; reference nodes neither send nor read it
      */
     record HeartbeatBroadcast(
             String masternodeAddress,
@@ -40,9 +40,9 @@ public sealed interface MasternodeMessage extends Message {
             implements MasternodeMessage {}
 
     /**
-     * How many slots a masternode counts as missed.
+     * The number of slots that a masternode counts as missed.
      *
-     * @param height of its head, up to which it counts
+     * @param height the masternode's head height, up to which it counts
      */
     record SlotCount(long height, long missed) {}
 

@@ -10,19 +10,19 @@ import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.crypto.Signer;
 
 /**
- * What a masternode says of itself that may change while it runs (protocol.md, Connections). It goes only to peers that
- * announced {@link Capability#NOTICES}, or that asked for what its author signs.
+ * A masternode's signed announcement of its current address and rule set (protocol.md, Connections). It is sent only to
+ * peers that announced {@link Capability#NOTICES} or requested relay of the author's messages.
  *
- * @param number larger than that of the author's notices before
- * @param address {@code host:port} where it is reached, or empty
- * @param rules the highest number of rules that it agrees to
+ * @param number sequence number, greater than that of the author's earlier notices
+ * @param address {@code host:port} at which the author is reachable, or empty
+ * @param rules the highest rule set that the author signals
  */
 public record MemberNotice(
         PublicKey author, long number, String address, int rules, Signature signature)
         implements Message {
     private static final Bytes DOMAIN = Bytes.utf8("TIME member notice/1\n");
 
-    /** The notice of a masternode of this chain. */
+    /** Creates and signs a notice for this chain. */
     public static MemberNotice sign(
             Hash chainId, long number, String address, int rules, Signer author) {
         return new MemberNotice(
@@ -33,7 +33,7 @@ public record MemberNotice(
                 author.sign(signedBytes(chainId, number, address, rules)));
     }
 
-    /** Whether its author has signed it for this chain. */
+    /** Whether the author's signature is valid for this chain. */
     public boolean holds(Hash chainId, SignatureVerifier signatures) {
         return signatures.verify(author, signedBytes(chainId, number, address, rules), signature);
     }

@@ -1,13 +1,12 @@
 package io.timecoin.node.wire;
 
 /**
- * A message between two nodes: one line of JSON (protocol.md, Messages).
+ * A peer-to-peer message, encoded as one line of JSON (protocol.md, Messages).
  *
- * <p>The simple name of each record is the message's name on the wire, and its components are the
- * fields in wire order. Heights, nonces and counts of 64 bits are {@code long} and those of 32 bits
- * {@code int}, both to be understood as unsigned; times are signed seconds since 1970. What we add to
- * a message of protocol v1 is an {@code Optional} at its end and written only when present; kinds of
- * our own stand in {@link ExtensionMessage}, {@link FinalityMessage}, {@link GenesisMessage}, {@link
+ * <p>The simple name of each record is its wire name, and its components are the fields in wire order. 64-bit heights,
+ * nonces and counts are {@code long} and 32-bit ones {@code int}, both unsigned; times are signed Unix seconds. An
+ * extension field of a protocol v1 message is a trailing {@code Optional}, written only when present. The messages that
+ * extend protocol v1 are {@link ExtensionMessage}, {@link FinalityMessage}, {@link GenesisMessage}, {@link
  * MemberNotice}, {@link PassOn} and {@link StopMessage}.
  */
 public sealed interface Message
@@ -23,7 +22,7 @@ public sealed interface Message
                 StopMessage,
                 TransactionMessage,
                 UtxoMessage {
-    /** The name on the wire. */
+    /** Returns the wire name. */
     default String name() {
         return getClass().getSimpleName();
     }

@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Messages to bytes and back. Lines of JSON are byte for byte as the reference writes them, and exactly what it accepts
- * is accepted (protocol.md, JSON), within {@link WireLimits}; the same limits hold for CBOR. Safe for use by several
- * threads.
+ * Encodes and decodes messages. JSON output matches the reference node's byte for byte, and the parser accepts exactly
+ * what the reference node accepts (protocol.md, JSON), within {@link WireLimits}. The same limits apply to CBOR.
+ * Thread-safe.
  */
 public final class MessageCodec {
     private static final JsonVariants<Message> MESSAGE =
@@ -45,10 +45,10 @@ public final class MessageCodec {
                             .flatMap(List::stream)
                             .toList());
 
-    /** The tag 55799, "this is CBOR" (RFC 8949, 3.4.6): no text in UTF-8 begins so. */
+    /** Tag 55799, self-described CBOR (RFC 8949, 3.4.6). No valid UTF-8 text starts with these bytes. */
     private static final Bytes CBOR_TAG = Bytes.fromHex("d9d9f7");
 
-    /** Characters that are decoded, and forgotten, at a time. */
+    /** Number of characters decoded at a time during UTF-8 validation. */
     private static final int CHUNK = 4 * 1024;
 
     private static final StreamReadConstraints CONSTRAINTS =
@@ -61,7 +61,7 @@ public final class MessageCodec {
 
     private final JsonFactory json =
             new JsonFactoryBuilder()
-                    // a byte order mark, UTF-16 and UTF-32 are no JSON to the reference
+                    // the reference node rejects a byte order mark, UTF-16 and UTF-32
                     .disable(JsonFactory.Feature.CHARSET_DETECTION)
                     .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                     .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
@@ -76,12 +76,12 @@ public final class MessageCodec {
                     .streamReadConstraints(CONSTRAINTS)
                     .build();
 
-    /** The line of a message, without the LF that ends it. */
+    /** Encodes a message as a JSON line, without the trailing LF. */
     public byte[] encode(Message message) {
         return encode(message, Encoding.JSON);
     }
 
-    /** The bytes of a message, without what tells where it ends. */
+    /** Encodes a message, without framing. */
     public byte[] encode(Message message, Encoding encoding) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = factory(encoding).createGenerator(bytes)) {
@@ -100,9 +100,9 @@ public final class MessageCodec {
     }
 
     /**
-     * Reads a message in either encoding; a line comes without its LF. Never throws, whatever the bytes are.
+     * Parses a message in either encoding, without its trailing LF. Never throws, whatever the input.
      *
-     * @param line is not kept
+     * @param line not retained
      */
     public Parsed parse(byte[] line) {
         if (line.length > WireLimits.LINE_BYTES) {
@@ -126,7 +126,7 @@ public final class MessageCodec {
         }
     }
 
-    /** Strictly: the JSON parser itself lets overlong and surrogate forms pass. */
+    /** Validates strictly, because the JSON parser accepts overlong forms and encoded surrogates. */
     private static boolean isUtf8(byte[] bytes) {
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(bytes);

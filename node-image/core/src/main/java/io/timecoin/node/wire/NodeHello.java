@@ -7,16 +7,16 @@ import io.timecoin.node.crypto.PublicKey;
 import java.util.List;
 
 /**
- * Who a node says it is: the extra field {@code node} of a handshake and its acknowledgement, which
- * reference nodes ignore.
+ * A node's self-description in the extension field {@code node} of a handshake and its acknowledgement, which reference
+ * nodes ignore.
  *
- * @param startMillis when the process started, in milliseconds since 1970: tells two starts apart
- * @param version of the software, for people
- * @param genesis hash of the network's first block; peers of another network part ways
+ * @param startMillis when the process started, as Unix time in milliseconds; distinguishes restarts
+ * @param version software version, for display
+ * @param genesis hash of the genesis block; peers with a different one are disconnected
  * @param capabilities such as {@link Capability#CONSENSUS}
  * @param nonce {@link #NONCE_LENGTH} fresh random bytes, which the other side signs
- * @param name what people call the node
- * @param listenAddress {@code host:port} to dial it at, or empty
+ * @param name display name
+ * @param listenAddress {@code host:port} at which the node can be dialled, or empty
  */
 public record NodeHello(
         PublicKey publicKey,
@@ -38,7 +38,7 @@ public record NodeHello(
         }
     }
 
-    /** The identity that belongs to the key. */
+    /** Returns the node id derived from the public key. */
     public NodeId id() {
         return NodeId.of(publicKey);
     }

@@ -1,13 +1,13 @@
 package io.timecoin.node.wire;
 
-/** What became of a line. */
+/** The result of parsing a line. */
 public sealed interface Parsed {
     record Ok(Message message) implements Parsed {}
 
     /**
-     * The line is no message that this node takes.
+     * The line is not an acceptable message.
      *
-     * @param detail one sentence for people: which part of the line, and what was expected
+     * @param detail human-readable explanation of where the error is and what was expected
      */
     record Refused(LineFault fault, String detail) implements Parsed {}
 }

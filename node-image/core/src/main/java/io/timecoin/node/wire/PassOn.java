@@ -4,8 +4,8 @@ import io.timecoin.node.crypto.PublicKey;
 import java.util.List;
 
 /**
- * Asks to be told what these masternodes sign, with whom the sender has no connection; in place of what it asked before.
- * It goes only to peers that announced {@link Capability#RELAY}: others do not know its name.
+ * Asks the receiver to relay the signed messages of these masternodes, to which the sender is not connected. It
+ * replaces any earlier request and is sent only to peers that announced {@link Capability#RELAY}.
  */
 public record PassOn(List<PublicKey> authors) implements Message {
     public PassOn {

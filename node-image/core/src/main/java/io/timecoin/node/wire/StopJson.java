@@ -13,7 +13,7 @@ import io.timecoin.node.wire.StopMessage.StopAnswer;
 import io.timecoin.node.wire.StopMessage.StopWithdrawn;
 import java.util.List;
 
-/** {@link StopMessage} in JSON. */
+/** Defines the JSON encoding of {@link StopMessage}. */
 final class StopJson {
     static final List<Variant<? extends Message>> KINDS =
             List.of(

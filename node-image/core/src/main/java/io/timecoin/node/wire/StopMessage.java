@@ -4,25 +4,25 @@ import io.timecoin.node.crypto.PublicKey;
 import java.util.List;
 
 /**
- * How masternodes agree on who may stop (consensus.md, Stopping). They go only to peers that announced {@link
- * Capability#STOPPING}: others do not know their names.
+ * Messages with which masternodes coordinate shutdowns (consensus.md, Stopping). They are sent only to peers that
+ * announced {@link Capability#STOPPING}.
  */
 public sealed interface StopMessage extends Message {
     /**
-     * The sender was told to stop and asks whether it may.
+     * Requests permission for the sender to shut down.
      *
-     * @param number of the question, larger than those before it
-     * @param staying how many masternodes must be there without the sender
-     * @param lacking how many of them the question before this one did not find; 0 where it found all
+     * @param number sequence number, greater than that of earlier requests
+     * @param staying how many masternodes must remain without the sender
+     * @param lacking how many of those the previous request was short of; 0 if it found enough
      */
     record AskToStop(long number, int staying, int lacking) implements StopMessage {}
 
     /**
-     * The answer to {@link AskToStop}.
+     * The response to {@link AskToStop}.
      *
-     * @param agrees whether the receiver has the sender's yes, which nobody else has at the same time
-     * @param stays whether the sender signs blocks, and sees enough others that do, without the receiver
-     * @param gone who has stopped a moment ago, and may have said before that it stays
+     * @param agrees whether the sender grants the request; it grants only one at a time
+     * @param stays whether the sender is signing blocks and sees enough other signers without the requester
+     * @param gone masternodes that have just stopped, and may have answered earlier that they stay
      */
     record StopAnswer(long number, boolean agrees, boolean stays, List<PublicKey> gone)
             implements StopMessage {
@@ -31,9 +31,9 @@ public sealed interface StopMessage extends Message {
         }
     }
 
-    /** The sender stays for now and gives back the answers to its question. */
+    /** Withdraws a shutdown request and releases its grants; the sender keeps running for now. */
     record StopWithdrawn(long number) implements StopMessage {}
 
-    /** The sender stops: the last that it says. */
+    /** The sender's last message before it shuts down. */
     record Goodbye() implements StopMessage {}
 }

@@ -18,7 +18,7 @@ import io.timecoin.node.wire.TransactionMessage.TransactionVote;
 import io.timecoin.node.wire.TransactionMessage.TransactionVoteRequest;
 import java.util.List;
 
-/** {@link TransactionMessage} in JSON. */
+/** Defines the JSON encoding of {@link TransactionMessage}. */
 final class TransactionJson {
     static final List<Variant<? extends Message>> KINDS =
             List.of(

@@ -23,7 +23,7 @@ import io.timecoin.node.wire.UtxoMessage.UTXOStateUpdate;
 import io.timecoin.node.wire.UtxoMessage.Unsubscribe;
 import java.util.List;
 
-/** {@link UtxoMessage} in JSON. */
+/** Defines the JSON encoding of {@link UtxoMessage}. */
 final class UtxoJson {
     private static final JsonType<String> ADDRESS = text(WireLimits.ADDRESS);
     private static final JsonType<List<OutPoint>> OUT_POINTS = list(OUT_POINT, WireLimits.ELEMENTS);

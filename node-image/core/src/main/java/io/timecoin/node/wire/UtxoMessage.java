@@ -6,9 +6,9 @@ import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Hash;
 import java.util.List;
 
-/** Messages about the set of unspent outputs. */
+/** Messages about the UTXO set. */
 public sealed interface UtxoMessage extends Message {
-    /** An output and the state it is in. */
+    /** An output and its state. */
     record OutPointState(OutPoint outpoint, UtxoState state) {}
 
     record UTXOStateQuery(List<OutPoint> outpoints) implements UtxoMessage {
@@ -17,7 +17,7 @@ public sealed interface UtxoMessage extends Message {
         }
     }
 
-    /** The answer to a query; outputs that the sender does not know are left out. */
+    /** The response to a query; outputs that the sender does not know are omitted. */
     record UTXOStateResponse(List<OutPointState> states) implements UtxoMessage {
         public UTXOStateResponse {
             states = List.copyOf(states);
@@ -50,7 +50,7 @@ public sealed interface UtxoMessage extends Message {
     record GetUTXOStateHash() implements UtxoMessage {}
 
     /**
-     * The sender's set in one digest.
+     * A digest of the sender's UTXO set.
      *
      * @param hash the sorted hash of the whole set (protocol.md, Blocks)
      */

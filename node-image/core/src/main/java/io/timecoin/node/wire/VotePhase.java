@@ -11,7 +11,7 @@ public enum VotePhase {
         this.wireName = wireName;
     }
 
-    /** The name in JSON, case sensitive. */
+    /** Returns the case-sensitive name used in JSON. */
     public String wireName() {
         return wireName;
     }

@@ -1,4 +1,4 @@
-/** Messages of protocol v1 as records, their JSON lines, and the limits that a line must keep. */
+/** The peer-to-peer messages of protocol v1 and its extensions, and their size limits. */
 @NullMarked
 package io.timecoin.node.wire;
 

@@ -6,30 +6,30 @@ import io.timecoin.node.chain.UtxoSource;
 import io.timecoin.node.masternode.MemberSet;
 import java.util.Optional;
 
-/** The chain below what is pending, as it stands at each event. */
+/** The view of the chain state that finality reads while it handles an event. */
 public interface FinalityChain {
-    /** The outputs that are unspent after the head. */
+    /** Returns the UTXO set at the chain head. */
     UtxoSource unspent();
 
-    /** The rules of the head. */
+    /** Returns the rule set in force at the chain head. */
     RuleSet rules();
 
-    /** Who approves now. */
+    /** Returns the current voter set. */
     MemberSet members();
 
-    /** The number of their set: 0 for that of the genesis. */
+    /** Returns the number of the current voter set; the genesis set is 0. */
     long set();
 
-    /** The members of the set of a number: the current one, and those before as far as they are known. */
+    /** Returns the voter set with this number, if it is the current one or a known earlier one. */
     Optional<MemberSet> setOf(long number);
 
-    /** The voters of which one must have signed the report: those of its set, or the current ones if it hands locks on. */
+    /** Returns the voters that may sign the report: those of its set, or the current ones if it forwards locks. */
     default Optional<MemberSet> signersOf(LockReport report) {
         boolean handsOn = report.takenOver().isPresent() && members().contains(report.voter());
         return setOf(report.set()).map(ended -> handsOn ? members() : ended);
     }
 
-    /** Bytes of spends that the next block carries at most, as fast as blocks are decided now. */
+    /** Returns the maximum bytes of payments in the next block, given how fast blocks are currently decided. */
     long blockBytes();
 
     /** Whether a new payment may have any number of ancestors in the mempool. */
@@ -37,6 +37,6 @@ public interface FinalityChain {
         return rules().allowsLongChains();
     }
 
-    /** Whether this node's key may approve now: it has caught up, and its locks are all there. */
+    /** Whether this node may approve payments now: it has caught up and has not lost any of its locks. */
     boolean mayApprove();
 }

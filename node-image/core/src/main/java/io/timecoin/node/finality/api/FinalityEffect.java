@@ -11,57 +11,57 @@ import io.timecoin.node.evidence.Evidence;
 import java.time.Duration;
 import java.util.List;
 
-/** What {@link Finality} asks to be done, in this order. */
+/** An effect that {@link Finality} returns. Effects must be performed in order. */
 public sealed interface FinalityEffect {
     /**
-     * Lock every input of the transaction for it, for ever, on disk before any later effect.
+     * Permanently lock every input of the transaction. The locks must be on disk before any later effect.
      *
-     * @param lockedAt seconds since 1970
+     * @param lockedAt Unix time in seconds
      */
     record Lock(Transaction transaction, long lockedAt) implements FinalityEffect {}
 
     /**
-     * Lock an output for no transaction at all, on disk: it is not clear which one the set before has approved.
+     * Store an output as contested, locking out all transactions: it is unclear which one the previous set approved.
      *
-     * @param lockedAt seconds since 1970
+     * @param lockedAt Unix time in seconds
      */
     record Contest(OutPoint outpoint, long lockedAt) implements FinalityEffect {}
 
-    /** Keep on disk, with the locks before it, that those of the sets before this one are taken over. */
+    /** Persist, together with the preceding locks, that the lock handover for this set is complete. */
     record Adopted(long set) implements FinalityEffect {}
 
-    /** Keep a reported payment on disk. */
+    /** Persist a reported payment. */
     record KeepReported(ReportedPayment payment) implements FinalityEffect {}
 
-    /** Delete the reported payment, which awaits this parent. */
+    /** Delete the reported payment that is waiting for this parent. */
     record DeleteReported(Hash txid, Hash awaited) implements FinalityEffect {}
 
     /** Delete all reported payments. */
     record ClearReported() implements FinalityEffect {}
 
-    /** Send own locks in a set that is over to all peers. */
+    /** Broadcast this node's lock report for an ended set. */
     record Report(LockReport report) implements FinalityEffect {}
 
-    /** Ask all masternodes for their locks in a set that is over. */
+    /** Request all masternodes' lock reports for an ended set. */
     record AskReports(long set) implements FinalityEffect {}
 
-    /** Keep the certificate on disk. */
+    /** Persist the certificate. */
     record Keep(FinalityCertificate certificate) implements FinalityEffect {}
 
-    /** Keep on disk that a masternode approved two transactions for one output, and tell people. */
+    /** Persist and report evidence that a masternode approved two transactions that spend the same output. */
     record FoundEvidence(Evidence evidence) implements FinalityEffect {}
 
     /** Send the transaction to all peers. */
     record Relay(Transaction transaction) implements FinalityEffect {}
 
-    /** Show a certificate of a set that is over to all peers: no masternode may have it. */
+    /** Broadcast a certificate of an ended set, because it is possible that no masternode has it. */
     record Show(Transaction transaction, FinalityCertificate certificate)
             implements FinalityEffect {}
 
-    /** Send own approvals to all peers. */
+    /** Broadcast this node's approvals. */
     record Approve(ApprovalBatch batch) implements FinalityEffect {}
 
-    /** Ask these masternodes for transactions and their certificates. */
+    /** Request transactions and their certificates from these masternodes. */
     record Ask(List<Hash> txids, List<PublicKey> from) implements FinalityEffect {
         public Ask {
             txids = List.copyOf(txids);
@@ -69,12 +69,12 @@ public sealed interface FinalityEffect {
         }
     }
 
-    /** Tell a client what became of its submission. */
+    /** Send a client the result of its submission. */
     record Answer(long ticket, SubmissionOutcome outcome) implements FinalityEffect {}
 
-    /** Tell subscribers. */
+    /** Notify subscribers. */
     record Notify(FinalityNotice notice) implements FinalityEffect {}
 
-    /** Give {@link FinalityEvent.TimerFired} after this time. */
+    /** Schedule {@link FinalityEvent.TimerFired} after this delay. */
     record Arm(FinalityTimer timer, Duration after) implements FinalityEffect {}
 }

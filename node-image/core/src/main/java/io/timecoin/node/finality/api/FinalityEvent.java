@@ -8,33 +8,33 @@ import io.timecoin.node.chain.Transaction;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@link Finality} takes. Approvals and certificates have been checked by a {@link FinalityVerifier}. */
+/** An input to {@link Finality}. A {@link FinalityVerifier} has already checked approvals and certificates. */
 public sealed interface FinalityEvent {
-    /** Goes on with what the store holds; the first event, once. */
+    /** Restores the state from the store. Sent once, as the first event. */
     record Started() implements FinalityEvent {}
 
     /**
-     * A client of this node submits a transaction.
+     * A client of this node submitted a transaction.
      *
-     * @param ticket by which {@link FinalityEffect.Answer} names the submission
+     * @param ticket identifies the submission in {@link FinalityEffect.Answer}
      */
     record Submitted(long ticket, Transaction transaction) implements FinalityEvent {}
 
     /**
-     * A peer passes a transaction on.
+     * A peer gossiped a transaction.
      *
-     * @param relay whether the peer is none that reaches all masternodes itself
+     * @param relay whether to relay it, because the peer does not reach all masternodes itself
      */
     record Gossiped(Transaction transaction, boolean relay) implements FinalityEvent {}
 
-    /** A member of the set approves transactions. */
+    /** A voter of the current set approved transactions. */
     record Approved(ApprovalBatch batch) implements FinalityEvent {}
 
-    /** A peer shows a certificate, and the transaction where it has it. */
+    /** A peer sent a certificate, with the transaction if it has it. */
     record Certified(FinalityCertificate certificate, Optional<Transaction> transaction)
             implements FinalityEvent {}
 
-    /** A voter reports its locks in an ended set, or hands on the locks that it has taken over. */
+    /** A voter reported its locks in an ended set, or forwarded the locks that it has taken over. */
     record Reported(LockReport report) implements FinalityEvent {}
 
     /**
@@ -53,12 +53,12 @@ public sealed interface FinalityEvent {
         }
     }
 
-    /** A block was committed; the chain's outputs are those after it. */
+    /** A block was committed; the UTXO set already reflects it. */
     record Committed(Block block) implements FinalityEvent {}
 
-    /** This masternode is to show that it can approve payments, though there may be none. */
+    /** Requests an approval probe, which shows that this masternode can approve payments when there are none. */
     record ProbeRequested() implements FinalityEvent {}
 
-    /** A timer that was armed has fired. */
+    /** A scheduled timer fired. */
     record TimerFired(FinalityTimer timer) implements FinalityEvent {}
 }

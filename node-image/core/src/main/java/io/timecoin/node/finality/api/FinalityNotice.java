@@ -4,23 +4,23 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 
-/** What subscribers are told about transactions and outputs. */
+/** A notification to subscribers about a transaction or an output. */
 public sealed interface FinalityNotice {
     /** The transaction is valid and waits for approvals. */
     record Accepted(Transaction transaction) implements FinalityNotice {}
 
-    /** A quorum has approved the transaction: it will be in a block and can be built upon. */
+    /** A quorum approved the transaction: it will be in a block and its outputs can be spent. */
     record Finalized(Transaction transaction, int votes, int masternodes)
             implements FinalityNotice {}
 
-    /** The transaction stands in a block. */
+    /** The transaction is in a block. */
     record Confirmed(Transaction transaction, long height) implements FinalityNotice {}
 
-    /** The transaction cannot become final any more, or was given up by this node. */
+    /** The transaction can no longer become final, or this node dropped it. */
     record Dropped(Transaction transaction, String reason) implements FinalityNotice {}
 
     /**
-     * An output is in another state now.
+     * The state of an output changed.
      *
      * @param cause the transaction that spends or creates it
      */

@@ -7,32 +7,32 @@ import io.timecoin.node.crypto.Hash;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a node has stored of transactions that are in no block yet. What was stored last may be missing still. */
+/** Reads the stored locks, certificates and pending transactions. The latest writes may not be visible yet. */
 public interface FinalityStore {
-    /** The transaction for which this node has locked an output. */
+    /** Returns this node's lock on an output. */
     Optional<OutputLock> lock(OutPoint outpoint);
 
-    /** The certificate of a transaction, also of those in blocks. */
+    /** Returns the certificate of a transaction, which may already be in a block. */
     Optional<FinalityCertificate> certificate(Hash txid);
 
-    /** The same for a transaction that is known to be in no block, which may cost less. */
+    /** Like {@link #certificate}, but possibly cheaper, for a transaction known not to be in a block. */
     default Optional<FinalityCertificate> pendingCertificate(Hash txid) {
         return certificate(txid);
     }
 
-    /** Transactions for which this node holds locks and that are in no block, read as the stream is consumed. */
+    /** Lazily reads the unconfirmed transactions for which this node holds locks. */
     Stream<Transaction> pending();
 
-    /** A transaction for which this node holds locks and that is in no block. */
+    /** Returns an unconfirmed transaction for which this node holds locks. */
     Optional<Transaction> transaction(Hash txid);
 
-    /** A payment that a lock report names and that is not locked. */
+    /** Returns a payment that a lock report lists and that this node has not locked. */
     Optional<ReportedPayment> reportedPayment(Hash txid);
 
-    /** All of those, read as the stream is consumed. */
+    /** Lazily reads all reported payments. */
     Stream<ReportedPayment> reportedPayments();
 
-    /** The lowest txid above {@code after} of a reported payment that awaits this parent. */
+    /** Returns the lowest txid above {@code after} of a reported payment that is waiting for this parent. */
     Optional<Hash> nextReported(Hash awaited, Hash after);
 
     /** Whether the transaction is in a block. */
@@ -41,9 +41,9 @@ public interface FinalityStore {
     /** Whether a transaction in a block spends the output. */
     boolean isSpent(OutPoint outpoint);
 
-    /** The number of the set whose locks were taken over last, 0 for that of the genesis. */
+    /** Returns the latest voter set for which the lock handover is complete; the genesis set is 0. */
     long adopted();
 
-    /** The last height at which the key approves no payments, because its earlier locks are lost; 0 for none. */
+    /** Returns the last height at which the key must not approve payments because its locks were lost, or 0. */
     long abstainsThrough();
 }

@@ -1,11 +1,11 @@
 package io.timecoin.node.finality.api;
 
-/** What the timers are for. */
+/** The timers of the finality state machine. */
 public enum FinalityTimer {
-    /** Approvals that have gathered are signed together. */
+    /** Signs the queued approvals as a batch. */
     APPROVE,
-    /** Approvals of what is in no block are sent again, and what waited too long is dropped. */
+    /** Resends approvals of pending transactions and drops expired transactions. */
     RESEND,
-    /** The next slice of reported payments is checked and locked. */
+    /** Checks and locks the next slice of reported payments. */
     TAKEOVER
 }

@@ -7,19 +7,19 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 
 /**
- * A masternode's word that it approves one transaction only for an output.
+ * A masternode's commitment to approve only this transaction as the spender of an output.
  *
- * @param lockedAt seconds since 1970
+ * @param lockedAt Unix time in seconds
  */
 public record OutputLock(Hash txid, long lockedAt) {
     private static final Bytes CONTESTED = Bytes.utf8("TIME contested/1\n");
 
-    /** Of an output that may be approved for no transaction: the lock names one that cannot exist. */
+    /** Returns a lock that blocks every spend of the output, by naming a txid that cannot exist. */
     public static OutputLock contested(OutPoint outpoint, long lockedAt) {
         return new OutputLock(Sha256.hash(CONTESTED, Bincode.encode(outpoint)), lockedAt);
     }
 
-    /** Whether this lock of the output keeps every transaction away. */
+    /** Whether this lock blocks every spend of the output. */
     public boolean isContested(OutPoint outpoint) {
         return equals(contested(outpoint, lockedAt));
     }

@@ -5,12 +5,12 @@ import io.timecoin.node.crypto.Hash;
 import java.time.Instant;
 
 /**
- * Where a transaction stands that is in no block yet.
+ * The status of a mempool transaction.
  *
- * @param bytes of its binary form
- * @param fee units of 10^-8 TIME; 0 while it waits for something that it spends
- * @param votes approvals that this node knows of
- * @param masternodes how many could approve
+ * @param bytes serialized size
+ * @param fee in units of 10^-8 TIME; 0 while an input is unavailable
+ * @param votes number of approvals known to this node
+ * @param masternodes number of voters
  * @param isFinal whether a quorum has approved it
  */
 public record PendingView(

@@ -1,8 +1,8 @@
 package io.timecoin.node.finality.api;
 
 /**
- * How much is in no block yet.
+ * The size of the mempool.
  *
- * @param bytes of all transactions together, in binary form
+ * @param bytes total serialized size
  */
 public record PoolSize(int transactions, long bytes) {}

@@ -5,20 +5,21 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 
 /**
- * A signed payment that a lock report names and that this node has not locked. It locks nothing until its inputs are checked.
+ * A signed payment that a lock report lists and that this node has not locked. It locks nothing until its inputs are
+ * checked.
  *
  * @param reporter the voter whose disk quota it uses
  * @param awaited the txid of the parent whose output is unknown, or {@link #UNCHECKED}
  */
 public record ReportedPayment(Transaction transaction, PublicKey reporter, Hash awaited) {
-    /** Stands for the next takeover, which checks the payment for the first time. No transaction has this id. */
+    /** Marks a payment that the next takeover will check for the first time. No transaction has this id. */
     public static final Hash UNCHECKED = Hash.ZERO;
 
     public Hash txid() {
         return transaction.txid();
     }
 
-    /** The same payment, waiting for this parent. */
+    /** Returns a copy that waits for this parent. */
     public ReportedPayment awaiting(Hash parent) {
         return new ReportedPayment(transaction, reporter, parent);
     }

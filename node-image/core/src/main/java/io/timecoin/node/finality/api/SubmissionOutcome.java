@@ -2,36 +2,36 @@ package io.timecoin.node.finality.api;
 
 import io.timecoin.node.crypto.Hash;
 
-/** What becomes of a submitted transaction. */
+/** The result of submitting a transaction. */
 public sealed interface SubmissionOutcome {
     /**
-     * It is in the pool or in a block, now or since an earlier submission, and has been passed on.
+     * The transaction is in the mempool or in a block, possibly from an earlier submission, and has been relayed.
      *
-     * @param isFinal whether nothing is left to wait for
+     * @param isFinal whether it is already final
      */
     record Accepted(Hash txid, boolean isFinal) implements SubmissionOutcome {}
 
     /**
-     * It is not taken, and nothing was locked or sent.
+     * The transaction was rejected; nothing was locked or sent.
      *
-     * @param sentence for people: what was found and what to do
+     * @param sentence human-readable description of the problem and what to do
      */
     record Refused(Reason reason, String sentence) implements SubmissionOutcome {}
 
-    /** Why a transaction is not taken. */
+    /** The reason for a rejection. */
     enum Reason {
-        /** It breaks a rule, whatever the state of the network. */
+        /** It violates a rule, regardless of the state of the network. */
         INVALID,
         /**
-         * An output that it spends is not known here: it is spent, or its own transaction has not arrived yet. Another spend of
-         * the other inputs would be a double spend: try this one again.
+         * An input is unknown: it is already spent, or its parent has not arrived yet. Resubmit the same transaction,
+         * because another spend of its other inputs would be a double spend.
          */
         UNKNOWN_INPUT,
-        /** Another transaction spends one of its inputs, and came first. */
+        /** A transaction that arrived earlier spends one of its inputs. */
         CONFLICT,
         /** It has more than 25 ancestors in the mempool, and long chains are not enabled yet: wait for a block. */
         CHAIN_TOO_LONG,
-        /** Certified transactions fill more than two blocks, or the pool is full: try again in a moment. */
+        /** Certified transactions fill more than two blocks, or the mempool is full: retry shortly. */
         BUSY
     }
 }

@@ -1,4 +1,4 @@
-/** What finality consumes and produces: events, effects, and its views of chain and store. */
+/** The inputs and outputs of the finality state machine: events, effects, and views of the chain and store. */
 @NullMarked
 package io.timecoin.node.finality.api;
 

@@ -24,10 +24,10 @@ import java.util.Optional;
  */
 public final class ApprovalProbe {
 
-    /** Stands for the probe in a batch of approvals. No transaction has this hash. */
+    /** Represents the probe in an approval batch. No transaction has this hash. */
     public static final Hash TXID = Sha256.hash(Bytes.utf8("TIME approval probe/1\n"));
 
-    /** Units of 10^-8 TIME in the imaginary coin; half of it is the fee, which satisfies every rule set. */
+    /** Value of the synthetic coin, in units of 10^-8 TIME; half is the fee, which satisfies every rule set. */
     private static final long VALUE = 100_000_000;
 
     private final TransactionRules rules;
@@ -39,12 +39,12 @@ public final class ApprovalProbe {
         this.own = own;
     }
 
-    /** Asks for a probe; requests until the next {@link #run} share one. */
+    /** Requests a probe. Requests before the next {@link #run} are coalesced. */
     public void request() {
         isRequested = true;
     }
 
-    /** Validates the payment if a probe was requested, and says whether {@link #TXID} is to be approved. */
+    /** Validates the payment if a probe was requested, and returns whether to approve {@link #TXID}. */
     public boolean run(RuleSet inForce) {
         boolean isDue = isRequested;
         isRequested = false;

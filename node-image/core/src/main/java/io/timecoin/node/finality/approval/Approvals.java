@@ -24,11 +24,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 
-/** What this node approves: locked first, then signed, many transactions with one signature. */
+/** Batches this node's approvals: locks the inputs first, then signs many transactions with one signature. */
 public final class Approvals {
     /**
-     * From one batch to the next: what comes meanwhile gathers, so that one signature, one message and one disk write serve
-     * many. After a pause nothing waits.
+     * Minimum interval between batches, so that one signature, one message and one disk write cover many transactions.
+     * The first approval after an idle period is not delayed.
      */
     private static final Duration APART = Duration.ofMillis(5);
 
@@ -43,10 +43,10 @@ public final class Approvals {
     private final Set<Hash> wished = new LinkedHashSet<>();
     private boolean armed;
 
-    /** When the next batch may be signed. */
+    /** Earliest time at which the next batch may be signed. */
     private Instant next = Instant.MIN;
 
-    /** @param signed takes each batch that was signed and sent */
+    /** @param signed called with each batch after it is signed and sent */
     public Approvals(
             FinalityChain chain,
             Hash chainId,
@@ -66,14 +66,14 @@ public final class Approvals {
         this.signed = signed;
     }
 
-    /** What is approved already is sent again by and by, not at each look. */
+    /** Queues a transaction for approval, unless it is already approved; those are resent periodically instead. */
     public void wish(PendingTransaction pending) {
         if (own.isPresent() && !pending.isApproved() && wished.add(pending.txid())) {
             arm();
         }
     }
 
-    /** The probe waits and is signed with the payments, but locks nothing. */
+    /** Queues the probe, which is batched and signed with the payments but locks nothing. */
     public void wishProbe() {
         wished.add(ApprovalProbe.TXID);
     }
@@ -83,8 +83,9 @@ public final class Approvals {
     }
 
     /**
-     * A certificate makes up for an approval. What is promised to no other transaction is locked all the same, by full nodes
-     * too: whoever keeps the certificate has to have the transaction after a restart.
+     * Dequeues a certified transaction, which needs no further approval. Its inputs are still locked, even on full
+     * nodes, unless another transaction holds them: a node that stores a certificate must have the transaction after a
+     * restart.
      */
     public void certified(PendingTransaction pending) {
         forget(pending.txid());
@@ -94,7 +95,7 @@ public final class Approvals {
         }
     }
 
-    /** Something may be approved now that could not be before. */
+    /** Schedules the next batch if approvals are queued and allowed. */
     public void arm() {
         if (!armed && !wished.isEmpty() && areAllowed()) {
             armed = true;
@@ -102,7 +103,7 @@ public final class Approvals {
         }
     }
 
-    /** Never longer than between two batches, though the clock may have been put back. */
+    /** Returns the delay until the next batch, at most the batch interval even if the clock was set back. */
     private Duration untilNext() {
         Instant latest = step.now().plus(APART);
         if (next.isAfter(latest)) {
@@ -111,7 +112,7 @@ public final class Approvals {
         return next.isAfter(step.now()) ? Duration.between(step.now(), next) : Duration.ZERO;
     }
 
-    /** Those that have gathered. */
+    /** Approves the queued transactions; called when the batch timer fires. */
     public void due() {
         armed = false;
         if (areAllowed()) {
@@ -122,14 +123,14 @@ public final class Approvals {
         }
     }
 
-    /** Sends approvals once more, with a new signature. */
+    /** Resends approvals with a new signature. */
     public void again(List<Hash> txids) {
         if (areAllowed()) {
             approve(txids);
         }
     }
 
-    /** Batches that repeat this node's newest approvals, so many at most, with parents before children. */
+    /** Returns batches that repeat at most {@code limit} of this node's latest approvals, parents first. */
     public List<ApprovalBatch> newest(int limit) {
         if (!mayApprove()) {
             return List.of();
@@ -160,7 +161,7 @@ public final class Approvals {
         return !(pending.state() instanceof PendingState.Waiting) && mayLock(pending);
     }
 
-    /** Locks first, then signs: the locks are on disk before the approvals leave. */
+    /** Locks first, then signs, so that the locks are on disk before the approvals are sent. */
     private void approve(List<Hash> txids) {
         List<Hash> approved = new ArrayList<>();
         for (Hash txid : txids) {

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Notices who approves two transactions for one output. Approvals name transactions alone, so it shows when the second
- * transaction comes.
+ * Detects masternodes that approve two transactions spending the same output. Approvals contain only txids, so the
+ * conflict becomes visible when the second transaction arrives.
  */
 public final class DoubleApprovals {
     private final Pool pool;
@@ -29,7 +29,7 @@ public final class DoubleApprovals {
     private final Certificates certificates;
     private final Step<FinalityEffect> step;
 
-    /** Whom it was told of in this set: a transaction comes again and again. */
+    /** Voters already reported in this set; the same transaction can arrive repeatedly. */
     private final Set<PublicKey> convicted = new TreeSet<>();
 
     public DoubleApprovals(
@@ -40,7 +40,7 @@ public final class DoubleApprovals {
         this.step = step;
     }
 
-    /** Looks at a transaction that is not in the pool, against those that are. */
+    /** Checks the approvals of a new transaction against those of conflicting mempool transactions. */
     public void look(Transaction transaction, Hash txid) {
         List<ApprovalBatch.Entry> approvals = early.of(txid);
         if (approvals.isEmpty()) {
@@ -62,7 +62,7 @@ public final class DoubleApprovals {
         }
     }
 
-    /** Another set approves from now on, and may approve what the one before did not. */
+    /** Starts a new voter set, which may approve transactions that the previous one did not. */
     public void beginSet() {
         convicted.clear();
     }

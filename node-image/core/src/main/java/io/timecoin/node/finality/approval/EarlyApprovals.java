@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Approvals of transactions that this node does not have: they may come before what they approve. */
+/** Buffers approvals that arrive before their transactions. */
 public final class EarlyApprovals {
     /**
-     * Approvals kept of all masternodes together, some 400 bytes each. Every masternode has an equal share; beyond it the
-     * oldest go, and come again.
+     * Maximum number of buffered approvals, about 400 bytes each. Each voter has an equal share; beyond it the oldest
+     * are evicted, and the voter resends them later.
      */
     private static final int MOST = 32_768;
 
@@ -29,7 +29,7 @@ public final class EarlyApprovals {
         this.chain = chain;
     }
 
-    /** How many approvals of one masternode are kept. */
+    /** Returns the maximum number of approvals buffered per voter. */
     public int share() {
         return MOST / chain.members().size();
     }
@@ -39,7 +39,7 @@ public final class EarlyApprovals {
                 .put(txid, approval);
     }
 
-    /** Who approves the transaction, as far as is known. */
+    /** Returns the voters known to have approved the transaction. */
     public List<PublicKey> voters(Hash txid) {
         List<PublicKey> voters = new ArrayList<>();
         for (ApprovalBatch.Entry approval : of(txid)) {
@@ -48,7 +48,7 @@ public final class EarlyApprovals {
         return voters;
     }
 
-    /** The approvals of a transaction so far. */
+    /** Returns the buffered approvals of a transaction. */
     List<ApprovalBatch.Entry> of(Hash txid) {
         List<ApprovalBatch.Entry> found = new ArrayList<>();
         for (Map<Hash, ApprovalBatch.Entry> kept : byVoter.values()) {
@@ -60,7 +60,7 @@ public final class EarlyApprovals {
         return found;
     }
 
-    /** Hands over what waited for a transaction. */
+    /** Removes and returns the buffered approvals of a transaction. */
     public List<ApprovalBatch.Entry> take(Hash txid) {
         List<ApprovalBatch.Entry> taken = of(txid);
         if (!taken.isEmpty()) {
@@ -69,7 +69,7 @@ public final class EarlyApprovals {
         return taken;
     }
 
-    /** Transactions that others approve and this node lacks, at most so many. */
+    /** Returns at most {@code limit} txids that others have approved and this node lacks. */
     public List<Hash> unknown(int limit) {
         Set<Hash> unknown = new LinkedHashSet<>();
         for (Map<Hash, ApprovalBatch.Entry> kept : byVoter.values()) {
@@ -78,7 +78,7 @@ public final class EarlyApprovals {
         return unknown.stream().limit(limit).toList();
     }
 
-    /** Asks who approves them for transactions, oneself apart; nothing where there are none. */
+    /** Builds a request for the transactions, addressed to the other approvers of the first; empty if no txids. */
     public Optional<FinalityEffect> question(List<Hash> txids, Optional<PublicKey> own) {
         return txids.stream()
                 .findFirst()
@@ -90,7 +90,7 @@ public final class EarlyApprovals {
                                         .toList()));
     }
 
-    /** Approvals count in one set only. */
+    /** Discards all approvals, which are valid in one voter set only. */
     public void clear() {
         byVoter.clear();
     }

@@ -1,4 +1,4 @@
-/** What masternodes say to transactions, and what proves it. */
+/** Signs, buffers and cross-checks masternodes' approvals of transactions. */
 @NullMarked
 package io.timecoin.node.finality.approval;
 

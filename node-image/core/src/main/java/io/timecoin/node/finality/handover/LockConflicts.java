@@ -14,11 +14,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Locks the valid payments of earlier sets. Of two that spend one output, the one with a certificate wins. Without a
- * certificate the output is contested: neither is approved until one is shown (consensus.md, When the set changes).
+ * Locks the valid payments of earlier sets and resolves conflicts. Of two that spend the same output, the certified one
+ * wins. Otherwise the output is contested: neither is approved until a certificate arrives (consensus.md, When the set
+ * changes).
  */
 final class LockConflicts {
-    /** Transactions in one request for certificates: an answer has room for so many. */
+    /** Maximum number of txids per certificate request, which is as many as fit in a response. */
     private static final int REQUESTED_AT_ONCE = 64;
 
     private final LockedTransactions locked;
@@ -40,7 +41,7 @@ final class LockConflicts {
         this.readmit = readmit;
     }
 
-    /** Notes a stored transaction if it waits for a certificate. */
+    /** Tracks a stored transaction if it is waiting for a certificate. */
     void restore(Transaction transaction) {
         if (isContested(transaction)) {
             undecided.add(transaction.txid());
@@ -48,11 +49,11 @@ final class LockConflicts {
     }
 
     /**
-     * Takes over one payment.
+     * Takes over the locks of one payment.
      *
-     * @param isApproving whether this node may have approved in the current set. Then no lock is replaced: that would let it
-     *     approve two spends of one output
-     * @return whether the payment is locked now
+     * @param isApproving whether this node may have approved in the current set. If so, no lock is replaced, because
+     *     the node could then approve two spends of one output
+     * @return whether the payment is now locked
      */
     boolean take(Transaction transaction, boolean isApproving) {
         Hash txid = transaction.txid();
@@ -88,7 +89,7 @@ final class LockConflicts {
         return true;
     }
 
-    /** A certificate for the transaction has come: it wins the outputs that are contested. */
+    /** Handles a certificate for the transaction, which wins the contested outputs. */
     void onCertificate(Transaction transaction) {
         if (isContested(transaction) && isFree(transaction)) {
             lock(transaction);
@@ -96,12 +97,12 @@ final class LockConflicts {
         }
     }
 
-    /** Whether it spends what nobody may approve before a certificate decides. */
+    /** Whether the transaction spends an output that stays blocked until a certificate resolves the conflict. */
     boolean isContested(Transaction transaction) {
         return transaction.spends().stream().anyMatch(this::isContested);
     }
 
-    /** The next transactions to request certificates for. They take turns. */
+    /** Returns the next transactions to request certificates for, in round-robin order. */
     List<Hash> nextUndecided() {
         List<Hash> turn = undecided.stream().limit(REQUESTED_AT_ONCE).toList();
         turn.forEach(undecided::remove);
@@ -124,7 +125,7 @@ final class LockConflicts {
                 .allMatch(spend -> otherHolder(spend, transaction.txid()).isEmpty());
     }
 
-    /** The other transaction that holds the lock, unless a block has decided it. */
+    /** Returns the other transaction that holds the lock, unless a block has decided it. */
     private Optional<Hash> rival(OutPoint spend, Hash txid) {
         return otherHolder(spend, txid).filter(holder -> locked.findUndecided(holder).isPresent());
     }

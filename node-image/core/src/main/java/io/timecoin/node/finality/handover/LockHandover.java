@@ -27,23 +27,23 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The lock handover between one set of voters and the next (consensus.md, When the set changes). A voter approves in a set only
- * after it has locked all that earlier sets may have certified. Otherwise an unpublished certificate of an old set could
- * conflict with one of the new set.
+ * Hands locks over from one voter set to the next (consensus.md, When the set changes). A voter approves in a set only
+ * after it has locked everything that earlier sets may have certified. Otherwise an unpublished certificate of an old
+ * set could conflict with one of the new set.
  *
- * <p>Each voter reports its locks in the ended set, and approves nothing more in it. Once the complete reports include an
- * honest voter of every quorum, they name all that was certified, and the {@link Takeover} locks it.
+ * <p>Each voter reports its locks in the ended set and approves nothing more in it. Once the complete reports include
+ * an honest voter of every quorum, they list every certified transaction, and {@link Takeover} locks them.
  *
- * <p>A current voter that has taken over says so in its report, which then lists the locks of all. One of f + 1 such voters is
- * honest, so a voter that lags or has lost its store needs no voter that has left.
+ * <p>A current voter that has completed the takeover marks its report, which then lists the locks of all voters. One of
+ * f + 1 such voters is honest, so a voter that lags or has lost its store does not depend on voters that have left.
  */
 public final class LockHandover {
-    /** The most txids of a report. */
+    /** Maximum number of txids in a report. */
     private static final int MAX_REPORTED = LockReport.MAX_PARTS * LockReport.MAX_TRANSACTIONS;
 
     /**
-     * Reported payments are deleted with the first block whose slot is this much later than the last takeover. It is far more
-     * than clocks may differ, so the node then has every block that a reporter had, and a coin that is still unknown is invented.
+     * Reported payments are deleted at the first block whose slot is this long after the last takeover. That far
+     * exceeds clock skew, so the node then has every block a reporter had, and a coin still unknown is bogus.
      */
     static final Duration REPORTED_FOR = Duration.ofHours(1);
 
@@ -66,7 +66,7 @@ public final class LockHandover {
     private Instant reportedExpireAt = Instant.MAX;
     private boolean armed;
 
-    /** @param readmit takes what is to be approved again in the next set */
+    /** @param readmit called with each transaction that the next set must approve again */
     public LockHandover(
             FinalityChain chain,
             TransactionRules rules,
@@ -100,17 +100,17 @@ public final class LockHandover {
         return isComplete() && takeover.isIdle();
     }
 
-    /** The number of the newest set for which this node has taken over the locks of all earlier sets. */
+    /** Returns the latest set for which this node has taken over the locks of all earlier sets. */
     public long adopted() {
         return adopted;
     }
 
-    /** The transactions for which this node holds locks and that no block has decided, sorted by txid and read on demand. */
+    /** Lazily returns this node's locked transactions that no block has decided, sorted by txid. */
     public Stream<Transaction> lockedTransactions() {
         return locked.readTxids().stream().flatMap(txid -> locked.find(txid).stream());
     }
 
-    /** What this node still waits for, as a part of a sentence about it. */
+    /** Describes what an incomplete handover is waiting for, as a sentence fragment about the node. */
     public Optional<String> obstacle() {
         if (isComplete()) {
             return Optional.empty();
@@ -123,7 +123,7 @@ public final class LockHandover {
                                 chain.setOf(last).map(MemberSet::size).orElse(0)));
     }
 
-    /** Continues with what the store holds. */
+    /** Restores the state from the store. */
     public void start() {
         stored.pending().forEach(conflicts::restore);
         reported.load(takeover::restore);
@@ -131,7 +131,7 @@ public final class LockHandover {
         tick();
     }
 
-    /** A block was committed. Called before {@link #setChanged}. */
+    /** Handles a committed block. Called before {@link #setChanged}. */
     public void committed(Block block) {
         locked.onBlock();
         List<ReceivedReport> open = reports.all();
@@ -143,19 +143,19 @@ public final class LockHandover {
         if (takingOver.isEmpty()
                 && takeover.isIdle()
                 && block.header().timestamp() > reportedExpireAt.getEpochSecond()) {
-            // The reports count on these payments.
+            // The reports depend on these payments.
             reports.clear();
             reported.clear();
             reportedExpireAt = step.now().plus(REPORTED_FOR);
         }
     }
 
-    /** The current set has certified a transaction, so its outputs can be spent. */
+    /** Handles a transaction certified by the current set, whose outputs can now be spent. */
     public void certified(Hash txid) {
         takeover.onOutputsCreated(txid);
     }
 
-    /** A block has changed the set: reports the own locks, and asks for those of the others. */
+    /** Handles a change of the voter set: reports this node's locks and requests the other voters' reports. */
     public void setChanged() {
         reports.forgetBefore(adopted);
         report();
@@ -163,7 +163,7 @@ public final class LockHandover {
         ask();
     }
 
-    /** Asks again for the reports, payments and certificates that are missing. */
+    /** Repeats the requests for missing reports, payments and certificates. */
     public void tick() {
         tryTakeover();
         ask();
@@ -182,7 +182,7 @@ public final class LockHandover {
         }
     }
 
-    /** Runs the next slice. A timer fires only after earlier events' effects are written, and no other timer locks or stores here. */
+    /** Runs the next slice. Timers fire only after earlier effects are written; no other timer writes here. */
     public void onTimer() {
         armed = false;
         reported.onWritten();
@@ -190,7 +190,7 @@ public final class LockHandover {
         run(Takeover.SLICE_BYTES);
     }
 
-    /** The report of this node about an ended set; empty if it has none to give. */
+    /** Returns the parts of this node's report for an ended set; empty if it cannot report. */
     public List<LockReport> reportOf(long set) {
         // A truncated report would count as complete, and might lack a final payment.
         return reportsOn(set) && locked.txids().size() <= MAX_REPORTED
@@ -199,12 +199,12 @@ public final class LockHandover {
                 : List.of();
     }
 
-    /** Whether the key needs the reports about a set: it has voted in that one or a later one. */
+    /** Whether the key needs the reports for a set, that is, it was a voter in that set or a later one. */
     public boolean mayRequest(long set, PublicKey key) {
         return chain.setOf(set).isPresent() && reporters.votedSince(set, key);
     }
 
-    /** A part of a report has come; its signature has been checked. */
+    /** Handles a part of a report whose signature has been verified. */
     public void received(LockReport part) {
         if (part.set() < adopted || part.set() > chain.set()) {
             return;
@@ -216,7 +216,7 @@ public final class LockHandover {
         tryTakeover();
     }
 
-    /** A transaction has come, which a report may name. */
+    /** Handles a received transaction, which a report may list. */
     public void learned(Hash txid, Transaction transaction) {
         List<ReceivedReport> lacking =
                 reports.all().stream().filter(report -> report.lacks(txid)).toList();
@@ -234,7 +234,7 @@ public final class LockHandover {
         }
     }
 
-    /** The next requests to a voter whose answer has brought reported payments: one answer holds few of them. */
+    /** Returns follow-up requests to a voter that has supplied reported payments; a response holds only a few. */
     public List<FinalityEffect> nextRequests(PublicKey voter) {
         return reports.all().stream()
                 .filter(report -> report.voter().equals(voter) && report.hasProgressed())
@@ -243,8 +243,8 @@ public final class LockHandover {
     }
 
     /**
-     * Takes over the locks that the survivors of a lost quorum have stated, in place of the reports of all earlier sets. It runs
-     * in one step, because the event does not come again after a restart.
+     * Takes over the locks that the survivors of a lost quorum have stated, in place of the reports of all earlier
+     * sets. It runs in one step, because the event is not repeated after a restart.
      */
     public void recovered(FinalityEvent.Recovered stated) {
         if (own.isEmpty() || stated.set() <= adopted || stated.set() > chain.set()) {
@@ -264,8 +264,9 @@ public final class LockHandover {
     }
 
     /**
-     * A certificate of an ended set. It counts in no block, but decides a contested output, also long after: its holder may have
-     * been away, and without it the coin would be lost. Otherwise old ones prove nothing, for a former voter may have sold its key.
+     * Handles a certificate of an ended set. It is not valid for a block, but it resolves a contested output even much
+     * later: its holder may have been offline, and the coin would otherwise be lost. Other old certificates are
+     * ignored, because a former voter may have sold its key.
      */
     public void shown(FinalityCertificate certificate, Optional<Transaction> transaction) {
         boolean isOld = certificate.set() < Math.min(adopted, chain.set() - 1);
@@ -311,7 +312,7 @@ public final class LockHandover {
                 : Optional.of(new FinalityEffect.Ask(missing, List.of(report.voter())));
     }
 
-    /** Whether a takeover would see the payment. One that is only in the mempool is stored, since it may be dropped there. */
+    /** Whether a takeover would see the payment. Stores it if it is only in the mempool, which may drop it. */
     private boolean holds(Hash txid, PublicKey reporter) {
         return isHeld(txid)
                 || locked.findInMempool(txid).filter(found -> offer(found, reporter)).isPresent();
@@ -323,7 +324,7 @@ public final class LockHandover {
                 || reported.find(txid).isPresent();
     }
 
-    /** A running takeover gets no more work, or a faulty voter could keep it from ending. */
+    /** Stores a reported payment, except during a takeover, which a faulty voter could otherwise prolong forever. */
     private boolean offer(Transaction transaction, PublicKey reporter) {
         return takingOver.isEmpty() && reported.offer(transaction, reporter);
     }
@@ -333,7 +334,7 @@ public final class LockHandover {
                 && rules.faultOfSignatures(transaction).isEmpty();
     }
 
-    /** Begins the takeover of the latest set that has enough complete reports. */
+    /** Starts the takeover of the latest set that has enough complete reports. */
     private void tryTakeover() {
         for (long set = chain.set() - 1;
                 set >= adopted && takingOver.isEmpty() && chain.setOf(set).isPresent();
@@ -351,7 +352,7 @@ public final class LockHandover {
         }
     }
 
-    /** The voters with such a report, and this node if it reports too. */
+    /** Returns the voters with a matching report, including this node if it reports too. */
     private List<PublicKey> reportersOf(long set, Predicate<ReceivedReport> counts) {
         return Stream.concat(
                         reports.of(set).stream().filter(counts).map(ReceivedReport::voter),

@@ -17,17 +17,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The transactions for which this node holds locks and that no block has decided. */
+/** Looks up the transactions for which this node holds locks and that no block has decided. */
 public final class LockedTransactions {
     private final FinalityStore stored;
     private final Pool pool;
     private final Set<Hash> confirmed;
     private final Certificates certificates;
 
-    /** Taken over, and perhaps neither in the mempool nor in the store yet. */
+    /** Transactions that were taken over and may not be in the mempool or the store yet. */
     private final Map<Hash, Transaction> unwritten = new TreeMap<>();
 
-    /** Cached, because every voter asks for the report. */
+    /** Cached, because every voter requests the report. */
     private Optional<List<Hash>> txids = Optional.empty();
 
     public LockedTransactions(
@@ -38,14 +38,14 @@ public final class LockedTransactions {
         this.certificates = certificates;
     }
 
-    /** All of them, sorted. Approvals since the last block may be missing; a set ends with a block, so its own never are. */
+    /** Returns the sorted txids. Approvals since the last block may be missing, but never those of an ended set. */
     List<Hash> txids() {
         List<Hash> all = txids.orElseGet(this::readTxids);
         txids = Optional.of(all);
         return all;
     }
 
-    /** The same with the latest approvals. It holds one transaction at a time. */
+    /** Like {@link #txids()}, but includes the latest approvals. Loads one transaction at a time. */
     List<Hash> readTxids() {
         Stream<Transaction> inMemory =
                 Stream.concat(
@@ -61,7 +61,7 @@ public final class LockedTransactions {
                 .toList();
     }
 
-    /** A transaction that this node has locked, decided or not. */
+    /** Returns a transaction that this node has locked, decided or not. */
     Optional<Transaction> find(Hash txid) {
         return pool.find(txid)
                 .filter(PendingTransaction::isLocked)
@@ -70,17 +70,17 @@ public final class LockedTransactions {
                 .or(() -> stored.transaction(txid));
     }
 
-    /** One that may still enter a block. */
+    /** Returns a locked transaction that can still be included in a block. */
     Optional<Transaction> findUndecided(Hash txid) {
         return find(txid).filter(transaction -> !isDecided(transaction));
     }
 
-    /** A transaction of the mempool, locked or not. */
+    /** Returns a mempool transaction, locked or not. */
     Optional<Transaction> findInMempool(Hash txid) {
         return pool.find(txid).map(PendingTransaction::transaction);
     }
 
-    /** An output of a locked or final transaction that may still enter a block. */
+    /** Returns an output of a locked or final transaction that can still be included in a block. */
     Optional<Utxo> output(OutPoint outpoint) {
         List<TxOutput> outputs =
                 pool.find(outpoint.txid())
@@ -94,7 +94,7 @@ public final class LockedTransactions {
                 : Optional.empty();
     }
 
-    /** The handover has just locked it. */
+    /** Adds a transaction that the handover has just locked. */
     void add(Transaction transaction) {
         unwritten.put(transaction.txid(), transaction);
         txids = Optional.empty();
@@ -108,35 +108,35 @@ public final class LockedTransactions {
         return !unwritten.isEmpty();
     }
 
-    /** The store shows all earlier effects. */
+    /** Called once all earlier effects are visible in the store. */
     void onWritten() {
         unwritten.clear();
     }
 
-    /** Whether it is in a block. */
+    /** Whether the transaction is in a block. */
     boolean isDecided(Hash txid) {
         return confirmed.contains(txid) || stored.isInBlock(txid);
     }
 
-    /** Whether a block carries it or spends what it spends. */
+    /** Whether a block contains the transaction or spends one of its inputs. */
     boolean isDecided(Transaction transaction) {
         return isDecided(transaction.txid())
                 || transaction.spends().stream().anyMatch(stored::isSpent);
     }
 
-    /** Whether this node has a certificate of any set for it. */
+    /** Whether this node has a certificate for the transaction from any set. */
     boolean isFinal(Hash txid) {
         return pool.find(txid).filter(PendingTransaction::isFinal).isPresent()
                 || certificates.find(txid).isPresent();
     }
 
-    /** Whether a final transaction of the mempool spends one of its inputs. */
+    /** Whether a final mempool transaction spends one of its inputs. */
     boolean hasFinalRival(Transaction transaction) {
         return pool.rivals(transaction.txid(), transaction.spends()).stream()
                 .anyMatch(PendingTransaction::isFinal);
     }
 
-    /** Stores the certificate of a set that is over, unless it would replace a newer one, which peers may ask for. */
+    /** Stores the certificate of an ended set, unless it would replace a newer one, which peers may request. */
     void keep(FinalityCertificate old) {
         if (pool.find(old.txid()).filter(PendingTransaction::isCertified).isEmpty()
                 && certificates

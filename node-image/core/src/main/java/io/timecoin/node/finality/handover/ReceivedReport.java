@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * One voter's lock report, as far as it has come. Only the txids of missing payments are kept, up to a limit. A report with more
- * is truncated and never complete, but its next copy lacks fewer.
+ * The parts of one voter's lock report received so far. Only the txids of missing payments are kept, up to a limit. A
+ * report that exceeds it is truncated and never completes, but fewer payments are missing from its next copy.
  */
 final class ReceivedReport {
     private final PublicKey voter;
@@ -25,13 +25,13 @@ final class ReceivedReport {
     private boolean truncated;
     private boolean progressed;
 
-    /** An empty report, to which this part belongs. */
+    /** Creates the empty report that this part belongs to. */
     ReceivedReport(LockReport part) {
         this.voter = part.voter();
         this.whole = part.whole();
         this.parts = part.parts();
         this.takenOver = part.takenOver().isPresent();
-        // Each reporter starts elsewhere, so that they are not all asked for the same payments.
+        // Start at a different txid per reporter, so they are not all asked for the same payments.
         Hash first = new Hash(voter.bytes());
         this.missing =
                 new TreeSet<>(
@@ -43,12 +43,12 @@ final class ReceivedReport {
         return voter;
     }
 
-    /** Whether the voter reports the locks of all, not only its own. */
+    /** Whether the report lists the locks of all voters, not only the reporter's. */
     boolean hasTakenOver() {
         return takenOver;
     }
 
-    /** Whether all parts are here, with all the payments that they name. */
+    /** Whether all parts, and all payments they list, have arrived. */
     boolean isComplete() {
         return !truncated && missing.isEmpty() && received.cardinality() == parts;
     }
@@ -61,7 +61,7 @@ final class ReceivedReport {
                 || (truncated && received.get(part.part()));
     }
 
-    /** @param limit missing txids to keep */
+    /** @param limit maximum number of missing txids to keep */
     void add(LockReport part, Predicate<Hash> isHeld, int limit) {
         if (received.get(part.part())) {
             return;
@@ -83,12 +83,12 @@ final class ReceivedReport {
         progressed |= missing.remove(txid);
     }
 
-    /** Whether a part or a payment has come since {@link #nextRequest}. */
+    /** Whether a part or a payment has arrived since {@link #nextRequest}. */
     boolean hasProgressed() {
         return progressed;
     }
 
-    /** The missing payments to ask the voter for; empty if there are none. */
+    /** Returns the missing payments to request from the voter; empty if there are none. */
     List<Hash> nextRequest() {
         progressed = false;
         return missing.stream().limit(ApprovalBatch.MAX_TRANSACTIONS).toList();

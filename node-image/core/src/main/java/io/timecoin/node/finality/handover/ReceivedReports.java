@@ -12,9 +12,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The newest lock report of each voter for each set that is not taken over yet. */
+/** Holds each voter's latest lock report for each set that has not been taken over yet. */
 final class ReceivedReports {
-    /** Missing txids of one set, about 100 bytes each. Its reporters have equal shares, so none can crowd out another. */
+    /** Maximum missing txids per set, about 100 bytes each. Equal shares stop one reporter crowding out another. */
     static final int MAX_MISSING = 32_768;
 
     private final FinalityChain chain;
@@ -24,7 +24,7 @@ final class ReceivedReports {
         this.chain = chain;
     }
 
-    /** Adds a part, and returns its report. */
+    /** Adds a part and returns its report. */
     ReceivedReport add(LockReport part, Predicate<Hash> isHeld) {
         Map<PublicKey, ReceivedReport> ofSet =
                 bySet.computeIfAbsent(part.set(), _ -> new TreeMap<>());
@@ -48,7 +48,7 @@ final class ReceivedReports {
                 : bySet.values().stream().flatMap(ofSet -> ofSet.values().stream()).toList();
     }
 
-    /** Forgets the reports of the sets before this one, and of sets older than those that the chain keeps. */
+    /** Discards the reports of sets before this one, and of sets that the chain no longer retains. */
     void forgetBefore(long set) {
         bySet.keySet().removeIf(number -> number < set || chain.setOf(number).isEmpty());
     }

@@ -18,19 +18,19 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The {@link ReportedPayment}s. They are on disk, within a quota for each reporter, and on the heap only until they are written. */
+/** Stores {@link ReportedPayment}s on disk, within a quota per reporter. They stay on the heap only until written. */
 final class ReportedPayments {
-    /** Binary bytes of one reporter. An honest one has locked at most a full mempool, and as much that has expired. */
+    /** Serialized bytes per reporter. An honest one has locked at most a full mempool plus as much that expired. */
     static final long QUOTA_BYTES = 64_000_000;
 
-    /** Binary bytes that may wait for their write. A payment beyond them is requested again. */
+    /** Maximum serialized bytes waiting to be written. A payment beyond the limit is requested again. */
     private static final long MAX_UNWRITTEN_BYTES = 4_000_000;
 
     private final FinalityStore stored;
     private final Step<FinalityEffect> step;
     private final Map<PublicKey, Long> usedBytes = new TreeMap<>();
 
-    /** What the store may not show yet; empty for a deletion. */
+    /** Changes that may not be visible in the store yet; an empty value is a deletion. */
     private final Map<Hash, Optional<ReportedPayment>> unwritten = new TreeMap<>();
 
     private final Map<Hash, NavigableSet<Hash>> unwrittenByParent = new TreeMap<>();
@@ -41,7 +41,7 @@ final class ReportedPayments {
         this.step = step;
     }
 
-    /** Counts what earlier processes have stored, and passes each payment on. */
+    /** Charges the stored payments to their reporters' quotas and passes each to the visitor. */
     void load(Consumer<ReportedPayment> visitor) {
         stored.reportedPayments()
                 .forEach(payment -> {
@@ -61,7 +61,7 @@ final class ReportedPayments {
         return unwritten.containsKey(txid) ? unwritten.get(txid) : stored.reportedPayment(txid);
     }
 
-    /** The next txid that awaits the parent. It may have been removed since, so {@link #find} has the last word. */
+    /** Returns the next txid waiting for the parent. It may have been removed since, so check with {@link #find}. */
     Optional<Hash> next(Hash parent, Hash after) {
         if (isEmpty()) {
             return Optional.empty();
@@ -86,7 +86,7 @@ final class ReportedPayments {
         return fits;
     }
 
-    /** Stores a payment that is not stored, whatever the limits. */
+    /** Stores a new payment, ignoring the limits. */
     void add(ReportedPayment payment) {
         charge(payment.reporter(), bytes(payment));
         unwrittenBytes += bytes(payment);
@@ -103,7 +103,7 @@ final class ReportedPayments {
         step.add(new FinalityEffect.DeleteReported(payment.txid(), payment.awaited()));
     }
 
-    /** Deletes all. For the step of a block, which is written before the next event. */
+    /** Deletes all payments. Call it only in the step of a block, which is written before the next event. */
     void clear() {
         if (!isEmpty()) {
             usedBytes.clear();
@@ -116,7 +116,7 @@ final class ReportedPayments {
         return !unwritten.isEmpty();
     }
 
-    /** The store shows all earlier effects. */
+    /** Called once all earlier effects are visible in the store. */
     void onWritten() {
         unwritten.clear();
         unwrittenByParent.clear();

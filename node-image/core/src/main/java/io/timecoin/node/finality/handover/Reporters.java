@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Which masternodes take part in a lock handover, and how many of their reports complete it. */
+/** Determines which masternodes take part in a lock handover and how many of their reports complete it. */
 record Reporters(FinalityChain chain) {
     /** Whether the key was a voter in the set. */
     boolean votedIn(long set, PublicKey key) {
         return chain.setOf(set).filter(members -> members.contains(key)).isPresent();
     }
 
-    /** Whether the key votes now, or has voted since this set and must report its locks. */
+    /** Whether the key was a voter in this set or any later one, including the current set. */
     boolean votedSince(long set, PublicKey key) {
         return LongStream.rangeClosed(set, chain.set()).anyMatch(number -> votedIn(number, key));
     }
 
-    /** Whether a voter that has taken over the locks of the set hands them on. It need not have voted in that set. */
+    /** Whether the key may forward the set's locks after a takeover. It need not have been a voter in that set. */
     boolean mayHandOn(long set, PublicKey key) {
         return chain.setOf(set).isPresent() && chain.members().contains(key);
     }
 
-    /** How many of these keys were voters in the set. */
+    /** Counts the keys that were voters in the set. */
     long countOf(long set, List<PublicKey> keys) {
         return keys.stream().filter(key -> votedIn(set, key)).count();
     }
@@ -42,7 +42,7 @@ record Reporters(FinalityChain chain) {
         return countOf(chain.set(), takenOver) > chain.members().faulty();
     }
 
-    /** Who may hold a certificate of an ended set: the voters of every known set. */
+    /** Returns the voters of every known set, any of which may hold a certificate of an ended set. */
     List<PublicKey> witnesses() {
         return LongStream.iterate(chain.set(), set -> set >= 0, set -> set - 1)
                 .mapToObj(chain::setOf)

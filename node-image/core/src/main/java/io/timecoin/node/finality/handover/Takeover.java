@@ -19,17 +19,17 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /**
- * Turns reported payments into locks, a slice at a time, so that neither the heap nor the event loop has to hold a whole
- * report. Only a valid spend locks a coin: otherwise one faulty voter could freeze anybody's.
+ * Turns reported payments into locks in slices, so that a whole report neither fills the heap nor blocks the event
+ * loop. Only a valid spend locks a coin; otherwise one faulty voter could freeze any coin.
  *
- * <p>A payment with an unknown input waits for that parent. The parent may come later in the same takeover, or in a block that
- * the reporter had and this node lacks.
+ * <p>A payment with an unknown input waits for that parent. The parent may arrive later in the same takeover, or in a
+ * block that the reporter had and this node lacks.
  */
 final class Takeover {
-    /** Binary bytes of the payments of one slice. */
+    /** Serialized bytes of payments per slice. */
     static final long SLICE_BYTES = 250_000;
 
-    /** What a step costs at least, as bytes of {@link #SLICE_BYTES}. */
+    /** Minimum cost of a step, counted against {@link #SLICE_BYTES}. */
     private static final long STEP_BYTES = 250;
 
     private final FinalityChain chain;
@@ -38,10 +38,10 @@ final class Takeover {
     private final ReportedPayments reported;
     private final LockConflicts conflicts;
 
-    /** Own locks that are still to be offered to the next set. */
+    /** This node's locked transactions that have yet to be offered to the next set. */
     private final Deque<Hash> ownLocks = new ArrayDeque<>();
 
-    /** Parents whose waiting payments are to be checked, each with the last txid that was. The newest goes first. */
+    /** Parents whose waiting payments need checking, each with the last txid checked. Processed newest first. */
     private final SequencedMap<Hash, Hash> parents = new LinkedHashMap<>();
 
     Takeover(
@@ -57,7 +57,7 @@ final class Takeover {
         this.conflicts = conflicts;
     }
 
-    /** Queues all own locks and all reported payments. */
+    /** Queues all of this node's locks and all reported payments. */
     void begin() {
         ownLocks.clear();
         ownLocks.addAll(locked.txids());
@@ -71,7 +71,7 @@ final class Takeover {
         }
     }
 
-    /** Queues a stored payment whose parent came just before the last process ended. */
+    /** Queues a stored payment whose parent arrived just before the last shutdown. */
     void restore(ReportedPayment payment) {
         if (payment.transaction().spends().stream()
                 .filter(spend -> spend.txid().equals(payment.awaited()))
@@ -85,7 +85,7 @@ final class Takeover {
     }
 
     /**
-     * Works on the queue until it is empty or so many bytes are done.
+     * Processes the queue until it is empty or {@code bytes} have been processed.
      *
      * @param isApproving as for {@link LockConflicts#take}
      */
@@ -132,7 +132,7 @@ final class Takeover {
                         .map(OutPoint::txid)
                         .findFirst();
         if (unknownParent.isPresent()) {
-            // A parent that has come without the output never will have it.
+            // If the awaited parent has arrived without this output, the output will never exist.
             unknownParent
                     .filter(parent -> !parent.equals(payment.awaited()))
                     .ifPresent(parent -> reported.add(payment.awaiting(parent)));

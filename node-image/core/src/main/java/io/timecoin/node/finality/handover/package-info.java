@@ -1,4 +1,4 @@
-/** How a set of masternodes takes over what the one before has locked. */
+/** Hands the locks of one voter set over to the next. */
 @NullMarked
 package io.timecoin.node.finality.handover;
 

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The finality certificates that this node keeps. They are read from disk: with 100 masternodes one takes up to 60 kB of heap,
- * and a mempool holds tens of thousands.
+ * Provides this node's finality certificates. They are read from disk, because with 100 masternodes each takes up to 60
+ * kB of heap, and a mempool holds tens of thousands.
  */
 public final class Certificates {
-    /** The newest ones stay in memory, because the store has them only after the current tick of the event loop. */
+    /** The latest certificates are cached, because they reach the store only after the current event loop tick. */
     private static final int IN_MEMORY = 64;
 
     private final FinalityStore stored;
@@ -26,18 +26,18 @@ public final class Certificates {
         this.step = step;
     }
 
-    /** The certificate that was kept last for a transaction, which may be in a block. */
+    /** Returns the last stored certificate of a transaction, which may already be in a block. */
     public Optional<FinalityCertificate> find(Hash txid) {
         return Optional.ofNullable(newest.get(txid)).or(() -> stored.certificate(txid));
     }
 
-    /** The same for a transaction that is known to be in no block. */
+    /** Like {@link #find}, for a transaction known not to be in a block. */
     public Optional<FinalityCertificate> findPending(Hash txid) {
         FinalityCertificate kept = newest.get(txid);
         return kept != null ? Optional.of(kept) : stored.pendingCertificate(txid);
     }
 
-    /** Stores a certificate in place of any other of its transaction. */
+    /** Stores a certificate, replacing any other for the same transaction. */
     public void keep(FinalityCertificate certificate) {
         newest.put(certificate.txid(), certificate);
         step.add(new FinalityEffect.Keep(certificate));

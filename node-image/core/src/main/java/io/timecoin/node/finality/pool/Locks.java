@@ -8,9 +8,9 @@ import io.timecoin.node.step.BoundedMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What this node has locked for ever: on disk, and the newest in memory until they surely are. */
+/** Provides this node's permanent output locks, and caches the latest ones until they are certainly on disk. */
 public final class Locks {
-    /** Far more than what one tick of the event loop locks. */
+    /** Far more locks than one event loop tick creates. */
     private static final int IN_MEMORY = 50_000;
 
     private final FinalityStore stored;
@@ -29,12 +29,12 @@ public final class Locks {
         newest.put(outpoint, new OutputLock(txid, lockedAt));
     }
 
-    /** A block has spent it: the store forgets its lock too. */
+    /** Evicts the lock of an output that a block has spent; the store deletes it too. */
     public void spent(OutPoint outpoint) {
         newest.remove(outpoint);
     }
 
-    /** No transaction may have the output. */
+    /** Marks the output as contested, which blocks every spend. */
     public void contest(OutPoint outpoint, long lockedAt) {
         newest.put(outpoint, OutputLock.contested(outpoint, lockedAt));
     }

@@ -6,15 +6,15 @@ import io.timecoin.node.crypto.Hash;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Mempool transactions that spend outputs which this node does not know: their parents may be on the way. */
+/** Tracks mempool transactions that spend unknown outputs, whose parents may still be in transit. */
 public final class Orphans {
     /** Orphans cost their sender nothing, so they get a small part of the mempool. */
     private static final int MAX_TRANSACTIONS = 2_000;
 
-    /** In binary form: two transactions of the largest size. */
+    /** Serialized size of two maximum-size transactions. */
     private static final long MAX_BYTES = 2L * TransactionRules.MAX_BYTES;
 
-    /** Final ones get room for two full blocks. Not more: without the old blocks, a replayed certificate looks like one. */
+    /** Final orphans get two full blocks, no more: without old blocks, a replayed certificate looks like one. */
     private static final int MAX_FINAL_TRANSACTIONS = 30_000;
 
     private static final long MAX_FINAL_BYTES = 2L * BlockRules.MAX_BLOCK_BYTES;

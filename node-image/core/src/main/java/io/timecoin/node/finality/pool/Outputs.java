@@ -8,7 +8,7 @@ import io.timecoin.node.finality.api.FinalityChain;
 import java.util.List;
 import java.util.Optional;
 
-/** The outputs that transactions may spend: those of the chain, and those of certified transactions. */
+/** Looks up spendable outputs: those in the UTXO set and those of certified transactions. */
 public final class Outputs {
     private final FinalityChain chain;
     private final Pool pool;
@@ -25,25 +25,25 @@ public final class Outputs {
         return certified.isPresent() ? certified : chain.unspent().find(outpoint);
     }
 
-    /** True only if no block carries the transaction: its first input can still be spent. */
+    /** Whether the first input is still spendable, which proves that no block contains the transaction. */
     public boolean isOutsideBlocks(Transaction transaction) {
         List<OutPoint> spends = transaction.spends();
         return !spends.isEmpty() && available(spends.getFirst()).isPresent();
     }
 
-    /** Whether everything that the transaction spends is there. */
+    /** Whether all inputs of the transaction are available. */
     public boolean areAvailable(Transaction transaction) {
         return transaction.spends().stream().allMatch(spend -> available(spend).isPresent());
     }
 
-    /** Whether everything that it spends is there, or will be when its transaction is certified. */
+    /** Whether each output is available, or will be once its mempool transaction is certified. */
     public boolean arePromised(List<OutPoint> outpoints) {
         return outpoints.stream()
                 .allMatch(outpoint ->
                         available(outpoint).isPresent() || pool.find(outpoint.txid()).isPresent());
     }
 
-    /** The state of an output that exists and is in no block's inputs; nothing for others. */
+    /** Returns the state of an output, or empty if it does not exist or a block has spent it. */
     public Optional<UtxoState> state(OutPoint outpoint) {
         Optional<UtxoState> spent =
                 pool.spender(outpoint)
@@ -51,7 +51,7 @@ public final class Outputs {
         return spent.or(() -> available(outpoint).map(_ -> stateOfUnspent(outpoint)));
     }
 
-    /** Locked where this node has promised it to a transaction that is gone: only the same one may come again. */
+    /** Returns unspent, or locked if a dropped transaction holds the lock; only that one may be resubmitted. */
     public UtxoState stateOfUnspent(OutPoint outpoint) {
         return locks.find(outpoint)
                 .<UtxoState>map(lock -> new UtxoState.Locked(lock.txid(), lock.lockedAt()))

@@ -12,7 +12,7 @@ import java.util.Map;
 public final class ParentsFirst {
     private ParentsFirst() {}
 
-    /** The same transactions, each after those whose outputs it spends. */
+    /** Returns the transactions with each parent before its children. */
     public static List<Transaction> sort(List<Transaction> transactions) {
         Map<Hash, Integer> unsortedParents = new LinkedHashMap<>();
         transactions.forEach(transaction -> unsortedParents.put(transaction.txid(), 0));

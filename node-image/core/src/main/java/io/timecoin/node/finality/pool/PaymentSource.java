@@ -1,12 +1,12 @@
 package io.timecoin.node.finality.pool;
 
-/** Where a transaction comes from, which decides what the mempool checks before it admits it. */
+/** The origin of a transaction, which determines the checks for mempool admission. */
 public enum PaymentSource {
-    /** A client of this node. It is told of a refusal, and can try again. */
+    /** A client of this node. It is notified of a rejection and can retry. */
     CLIENT,
     /** A peer. The transaction may arrive before its parents. */
     PEER,
-    /** A peer that has shown a certificate of the current set for it. */
+    /** A peer that sent the transaction with a certificate of the current set. */
     CERTIFICATE,
     /** This node's store. The node checked the transaction and locked its inputs before it restarted. */
     STORE

@@ -4,56 +4,55 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How far a transaction has come that is in no block yet, as this node sees it. A state never changes; what happens gives
- * the next one:
+ * The state of a mempool transaction on this node. States are immutable; each transition returns the next one:
  *
  * <pre>
- * Waiting -- its inputs are there --> Valid -- a quorum approves --> Certified -- a block carries it
+ * Waiting -- all inputs available --> Valid -- a quorum approves --> Certified -- included in a block
  *    ^                                  |                               |
- *    +------------------- the masternodes change -----------------------+
+ *    +-------------------- the voter set changes -----------------------+
  * </pre>
  */
 public sealed interface PendingState {
-    /** Present once any set has certified the transaction: it is final, and a later set approves it again. */
+    /** Present once any set has certified the transaction: it is final, and later sets approve it again. */
     Optional<Proof> proof();
 
-    /** The masternodes have changed: what was approved before counts in no block. */
+    /** Returns the state after a voter set change, which invalidates earlier approvals for block inclusion. */
     default Waiting inNextSet() {
         return new Waiting(proof());
     }
 
     /**
-     * Something that it spends is not there, or not certified.
+     * An input is unknown or not yet certified.
      *
-     * @param proof of a set before
+     * @param proof from an earlier set
      */
     record Waiting(Optional<Proof> proof) implements PendingState {
-        /** Of a transaction that has just come. */
+        /** The state of a newly received transaction. */
         static final Waiting NEW = new Waiting(Optional.empty());
 
-        /** Everything that it spends is there, and it may be approved. */
+        /** Returns the state once all inputs are available and the transaction may be approved. */
         public Valid valid(long fee) {
             return new Valid(fee, proof);
         }
     }
 
     /**
-     * It may be approved.
+     * The transaction is valid and may be approved.
      *
-     * @param fee units of 10^-8 TIME
-     * @param proof of a set before
+     * @param fee in units of 10^-8 TIME
+     * @param proof from an earlier set
      */
     record Valid(long fee, Optional<Proof> proof) implements PendingState {
-        /** A quorum of today's set has approved it. */
+        /** Returns the state once a quorum of the current set has approved the transaction. */
         Certified certified(Proof current) {
             return new Certified(fee, current);
         }
     }
 
     /**
-     * A quorum of today's set has approved it: blocks may carry it, and what it pays may be spent.
+     * A quorum of the current set has approved the transaction: blocks may include it and its outputs may be spent.
      *
-     * @param fee units of 10^-8 TIME
+     * @param fee in units of 10^-8 TIME
      */
     record Certified(long fee, Proof current) implements PendingState {
         @Override
@@ -63,23 +62,23 @@ public sealed interface PendingState {
     }
 
     /**
-     * What stays in memory of a certificate, which {@link Certificates} holds.
+     * The in-memory summary of a certificate; {@link Certificates} holds the certificate itself.
      *
-     * @param approvals in the certificate
-     * @param since when this node learned of it
+     * @param approvals number of approvals in the certificate
+     * @param since when this node obtained it
      */
     record Proof(int approvals, Instant since) {}
 
-    /** What this node has said to a transaction itself. */
+    /** This node's own approval of a transaction. */
     enum Promise {
-        /** Nothing. */
+        /** Not approved or locked. */
         NONE,
-        /** It was approved in a set before: what it spends is locked for it. */
+        /** Approved in an earlier set; its inputs remain locked. */
         LOCKED,
-        /** It is approved in today's set. */
+        /** Approved in the current set. */
         APPROVED;
 
-        /** The masternodes have changed: an approval ends with its set, a lock never does. */
+        /** Returns the value after a voter set change: an approval expires with its set, but a lock never does. */
         Promise inNextSet() {
             return this == NONE ? NONE : LOCKED;
         }

@@ -23,7 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A transaction that is in no block yet, with its {@link PendingState} and what was said to it. Its signatures hold. */
+/** A mempool transaction with its {@link PendingState} and approvals. Its signatures have been verified. */
 public final class PendingTransaction {
     private final Transaction transaction;
     private final Hash txid;
@@ -31,10 +31,10 @@ public final class PendingTransaction {
     private final PublicKey owner;
     private final Instant arrivedAt;
 
-    /** Only until they make a certificate: each holds on to its whole batch. */
+    /** Kept only until they form a certificate, because each retains its whole batch. */
     private final NavigableMap<PublicKey, ApprovalBatch.Entry> approvals = new TreeMap<>();
 
-    /** The masternodes that have approved it in the current set, as {@link Pool} numbers them. */
+    /** The voters that have approved it in the current set, by the index that {@link Pool} assigns. */
     private final BitSet voters = new BitSet();
 
     private boolean isCertificateStored;
@@ -63,12 +63,12 @@ public final class PendingTransaction {
         return txid;
     }
 
-    /** Of its binary form. */
+    /** Returns the serialized size. */
     public long bytes() {
         return bytes;
     }
 
-    /** The key of its first input: whose share of the pool it takes. */
+    /** Returns the key of the first input, whose mempool quota the transaction counts against. */
     PublicKey owner() {
         return owner;
     }
@@ -82,9 +82,9 @@ public final class PendingTransaction {
     }
 
     /**
-     * Something has happened to it.
+     * Moves the transaction to a new state.
      *
-     * @param next what a transition of {@link #state} gives
+     * @param next the result of a transition of {@link #state}
      */
     public void become(PendingState next) {
         state = next;
@@ -99,7 +99,7 @@ public final class PendingTransaction {
         return state.proof().isPresent();
     }
 
-    /** A quorum of the current set has approved it. The caller stores the certificate. */
+    /** Records that a quorum of the current set has approved it. The caller stores the certificate. */
     public void certify(Valid valid, FinalityCertificate certificate, Instant now) {
         state = valid.certified(new Proof(certificate.approvals().size(), now));
         approvals.clear();
@@ -111,7 +111,7 @@ public final class PendingTransaction {
         return isCertificateStored;
     }
 
-    /** Units of 10^-8 TIME; 0 while something that it spends is not there. */
+    /** Returns the fee in units of 10^-8 TIME, or 0 while an input is unavailable. */
     public long fee() {
         return switch (state) {
             case Waiting _ -> 0;
@@ -134,14 +134,14 @@ public final class PendingTransaction {
         promise = Promise.APPROVED;
     }
 
-    /** The store has its locks, but does not say in which set it was approved. */
+    /** Marks it as locked: the store has its locks, but does not record in which set it was approved. */
     public void restoreLock() {
         if (promise == Promise.NONE) {
             promise = Promise.LOCKED;
         }
     }
 
-    /** Another set approves from now on; what was said in the one before counts no more. */
+    /** Starts a new voter set, discarding the approvals of the previous one. */
     void beginSet() {
         approvals.clear();
         voters.clear();
@@ -152,9 +152,9 @@ public final class PendingTransaction {
     }
 
     /**
-     * A certificate that this node had kept.
+     * Restores a stored certificate.
      *
-     * @param counts whether it is one of the current set: others count in no block
+     * @param counts whether it is from the current set; others are not valid for block inclusion
      */
     public void remember(FinalityCertificate proof, boolean counts) {
         state = new Waiting(Optional.of(new Proof(proof.approvals().size(), arrivedAt)));
@@ -164,7 +164,7 @@ public final class PendingTransaction {
         }
     }
 
-    /** When own approval or the transaction itself was sent last. */
+    /** Returns when the transaction or this node's approval of it was last sent. */
     public Instant sentAt() {
         return sentAt;
     }
@@ -173,7 +173,7 @@ public final class PendingTransaction {
         sentAt = now;
     }
 
-    /** When its certificate was last shown to others, if it was. */
+    /** Returns when its certificate was last broadcast, or the arrival time if it never was. */
     public Instant shownAt() {
         return shownAt;
     }
@@ -182,7 +182,7 @@ public final class PendingTransaction {
         shownAt = now;
     }
 
-    /** Counts an approval; a voter counts once. */
+    /** Adds an approval; each voter counts once. */
     void count(ApprovalBatch.Entry approval, int voterNumber) {
         voters.set(voterNumber);
         if (!isCertified()) {
@@ -190,7 +190,7 @@ public final class PendingTransaction {
         }
     }
 
-    /** A masternode's approval in the current set, until the transaction is certified. */
+    /** Returns a voter's approval in the current set; empty once the transaction is certified. */
     public Optional<Approval> approvalOf(PublicKey voter) {
         return Optional.ofNullable(approvals.get(voter)).map(ApprovalBatch.Entry::approval);
     }
@@ -199,12 +199,12 @@ public final class PendingTransaction {
         return Math.max(voters.cardinality(), state.proof().map(Proof::approvals).orElse(0));
     }
 
-    /** A peer has shown this certificate. */
+    /** Records a certificate received from a peer or the store. */
     public void show(FinalityCertificate proof) {
         shown = Optional.of(proof);
     }
 
-    /** The certificate that was shown, or one of the approvals counted, if they are a quorum. */
+    /** Returns the received certificate, or builds one if the collected approvals form a quorum. */
     public Optional<FinalityCertificate> proof(long set, int quorum) {
         if (shown.isPresent() || approvals.size() < quorum) {
             return shown;
@@ -217,7 +217,7 @@ public final class PendingTransaction {
         return Optional.of(new FinalityCertificate(txid, set, counted));
     }
 
-    /** The state of the outputs that it spends. */
+    /** Returns the state of the outputs that it spends. */
     public UtxoState stateOfInputs(int masternodes) {
         Optional<Proof> proof = state.proof();
         return proof.isPresent()

@@ -26,32 +26,32 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The transactions that are in no block yet, first come first served: of two that spend one output, only one is in it.
- * Bounded in number and bytes, and so is each owner's share.
+ * Holds the transactions that are not in a block yet. Of two that spend the same output, only the first seen is kept.
+ * Transaction count, total bytes and each owner's share are bounded.
  */
 public final class Pool {
-    /** Transactions, certified or not: half a minute at 1,500 a second. */
+    /** Maximum number of transactions, certified or not: half a minute at 1,500 per second. */
     public static final int MAX_TRANSACTIONS = 50_000;
 
-    /** Bytes in binary form; in memory they take about three times as much. */
+    /** Maximum serialized bytes; heap use is about three times as much. */
     static final long MAX_BYTES = 24_000_000;
 
-    /** Transactions of one owner that are not certified, so that one cannot fill the pool. */
+    /** Maximum number of uncertified transactions per owner, so that one owner cannot fill the mempool. */
     static final int MAX_OF_OWNER = 12_500;
 
     /**
-     * Ancestors in the mempool that a transaction may have until long chains are enabled: release 1.0.0 refuses one with
-     * more, even if it is final (consensus.md, Finality).
+     * Maximum number of mempool ancestors until long chains are enabled: release 1.0.0 rejects a transaction with more,
+     * even if it is final (consensus.md, Finality).
      */
     public static final int MAX_ANCESTORS = 25;
 
-    /** Blocks that certified transactions may fill before approving pauses (consensus.md, Finality). */
+    /** Number of blocks that certified transactions may fill before approvals pause (consensus.md, Finality). */
     private static final int BUSY_BLOCKS = 2;
 
-    /** Bytes from which a transaction may be larger than a block's budget, which is never below this. */
+    /** Lower bound of a block's byte budget; only a larger transaction can exceed the budget. */
     private static final long LARGE_BYTES = 100_000;
 
-    /** Bytes of a payment with one input and change. */
+    /** Size of a payment with one input and a change output. */
     private static final long USUAL_BYTES = 284;
 
     private final SequencedMap<Hash, PendingTransaction> all = new LinkedHashMap<>();
@@ -64,7 +64,7 @@ public final class Pool {
     private long bytes;
     private long certifiedBytes;
 
-    /** The first transactions that a mempool has room for, with the final ones that may exceed its limit. */
+    /** Returns the leading transactions that fit in a mempool, allowing for final ones above its byte limit. */
     public static List<Transaction> asManyAsFit(Stream<Transaction> transactions) {
         List<Transaction> taken = new ArrayList<>();
         long room = MAX_BYTES + (long) BUSY_BLOCKS * BlockRules.MAX_BLOCK_BYTES;
@@ -80,17 +80,17 @@ public final class Pool {
         return Optional.ofNullable(all.get(txid));
     }
 
-    /** All, in the order of their arrival; a copy, for the pool may change while one goes through it. */
+    /** Returns a copy of all transactions in arrival order, so the mempool may change during iteration. */
     public List<PendingTransaction> all() {
         return List.copyOf(all.values());
     }
 
-    /** The newest first; a view. */
+    /** Returns a view of all transactions, newest first. */
     public Collection<PendingTransaction> newestFirst() {
         return all.sequencedValues().reversed();
     }
 
-    /** In the order in which they were certified: parents first. */
+    /** Returns the certified transactions in certification order, so parents come first. */
     public Collection<PendingTransaction> certified() {
         return certified.values();
     }
@@ -100,8 +100,8 @@ public final class Pool {
     }
 
     /**
-     * Whether certified transactions fill more than two blocks of this size: finality must not outrun blocks. A transaction
-     * that is larger than a block fills one, because it gets a block of its own.
+     * Whether certified transactions fill more than two blocks of this size; finality must not outpace block
+     * production. A transaction larger than a block counts as one block, because it gets a block of its own.
      */
     public boolean isBusy(long blockBytes) {
         long excess = 0;
@@ -111,12 +111,12 @@ public final class Pool {
         return certifiedBytes - excess > BUSY_BLOCKS * blockBytes;
     }
 
-    /** Whether there is no room for an ordinary payment of any owner. */
+    /** Whether there is no room for a typical payment from any owner. */
     public boolean isFull() {
         return all.size() >= MAX_TRANSACTIONS || bytes + USUAL_BYTES > MAX_BYTES;
     }
 
-    /** Counts an approval of the current set; a voter counts once. */
+    /** Adds an approval of the current set; each voter counts once. */
     public void count(PendingTransaction pending, ApprovalBatch.Entry approval) {
         PublicKey voter = approval.batch().voter();
         Integer number = voterNumbers.get(voter);
@@ -127,19 +127,19 @@ public final class Pool {
         pending.count(approval, number);
     }
 
-    /** Whether there is room for one more of this owner. */
+    /** Whether there is room for another transaction of this size from this owner. */
     boolean hasRoom(long transactionBytes, PublicKey owner) {
         return all.size() < MAX_TRANSACTIONS
                 && bytes + transactionBytes <= MAX_BYTES
                 && uncertifiedOf.getOrDefault(owner, 0) < MAX_OF_OWNER;
     }
 
-    /** Who spends an output. */
+    /** Returns the mempool transaction that spends an output. */
     public Optional<PendingTransaction> spender(OutPoint outpoint) {
         return Optional.ofNullable(spenders.get(outpoint));
     }
 
-    /** The others that spend what this one spends. */
+    /** Returns the other transactions that spend any of these outputs. */
     public List<PendingTransaction> rivals(Hash txid, List<OutPoint> spends) {
         Set<PendingTransaction> rivals = new LinkedHashSet<>();
         for (OutPoint outpoint : spends) {
@@ -151,7 +151,7 @@ public final class Pool {
         return List.copyOf(rivals);
     }
 
-    /** An output of a certified transaction: it may be spent before any block. */
+    /** Returns an output of a certified transaction, which may be spent before it is in a block. */
     Optional<Utxo> certifiedOutput(OutPoint outpoint) {
         PendingTransaction parent = certified.get(outpoint.txid());
         if (parent == null) {
@@ -163,12 +163,12 @@ public final class Pool {
                 : Optional.empty();
     }
 
-    /** Transactions that spend outputs of this one. */
+    /** Returns the transactions that spend outputs of this one. */
     public List<PendingTransaction> childrenOf(Hash txid) {
         return List.copyOf(children.getOrDefault(txid, Set.of()));
     }
 
-    /** Whether a transaction with these inputs has more than {@link #MAX_ANCESTORS}. */
+    /** Whether a transaction with these inputs has more than {@link #MAX_ANCESTORS} ancestors. */
     public boolean isChainTooLong(List<OutPoint> spends) {
         Set<Hash> ancestors = new LinkedHashSet<>();
         Deque<OutPoint> open = new ArrayDeque<>(spends);
@@ -191,7 +191,7 @@ public final class Pool {
         }
     }
 
-    /** The transaction has just been certified. */
+    /** Records that the transaction has just been certified. */
     public void certified(PendingTransaction pending) {
         certified.put(pending.txid(), pending);
         certifiedBytes += pending.bytes();
@@ -201,7 +201,7 @@ public final class Pool {
         leaveShare(pending.owner());
     }
 
-    /** Another set approves now: no certificate counts any more. */
+    /** Starts a new voter set, in which no transaction is certified yet. */
     public void beginSet() {
         certified
                 .values()

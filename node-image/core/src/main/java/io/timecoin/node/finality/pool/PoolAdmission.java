@@ -9,7 +9,7 @@ import io.timecoin.node.finality.api.SubmissionOutcome;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a transaction may enter the pool; what costs least is asked first. */
+/** Decides whether a transaction may enter the mempool, running the cheapest checks first. */
 public final class PoolAdmission {
     private final FinalityChain chain;
     private final TransactionRules rules;
@@ -30,7 +30,7 @@ public final class PoolAdmission {
         this.orphans = orphans;
     }
 
-    /** Finality must not outrun blocks: clients wait with new transactions till the next. */
+    /** Rejects new client transactions until the next block if finality is outpacing block production. */
     public Optional<SubmissionOutcome> refusalByLoad() {
         return pool.isBusy(chain.blockBytes())
                 ? Optional.of(
@@ -41,16 +41,17 @@ public final class PoolAdmission {
                 : Optional.empty();
     }
 
-    /** Why the transaction is not taken, whatever else there is. */
+    /** Runs the context-free checks and returns the rejection, if any. */
     public Optional<SubmissionOutcome> refusalByForm(Transaction transaction) {
         return refusalOf(rules.faultOfForm(transaction));
     }
 
     /**
-     * Looks whether a transaction of the right form may enter. Where all is there that it spends, it is valid afterwards.
+     * Checks whether a well-formed transaction may enter, and marks it valid if all its inputs are available.
      *
-     * @param isFinal whether a quorum has approved it. Only a limit of orphans keeps it out then: this node needs it to vote for its block
-     * @return why it is not taken
+     * @param isFinal whether a quorum has approved it. If so, the only limit that applies is the orphan limit, because
+     *     this node needs the transaction to vote for its block
+     * @return the rejection, if any
      */
     public Optional<SubmissionOutcome> check(
             PendingTransaction candidate, PaymentSource origin, boolean isFinal) {
@@ -88,8 +89,8 @@ public final class PoolAdmission {
     }
 
     /**
-     * First come, first served, but an orphan yields to a payment whose inputs all exist. Otherwise anybody could block a coin
-     * by spending it together with an invented one.
+     * The first transaction seen wins, but an orphan yields to a payment whose inputs all exist. Otherwise anybody
+     * could block a coin by spending it together with a nonexistent one.
      */
     private Optional<SubmissionOutcome> refusalByRivals(PendingTransaction candidate) {
         List<PendingTransaction> rivals =

@@ -1,4 +1,4 @@
-/** Transactions that are in no block yet. */
+/** The mempool: transactions that are not in a block yet, with their admission checks, locks and certificates. */
 @NullMarked
 package io.timecoin.node.finality.pool;
 
