@@ -3,9 +3,8 @@ package io.timecoin.node.peers;
 import io.timecoin.node.crypto.NodeId;
 
 /**
- * Decides which of two ready connections to the same peer is kept (protocol.md, Handshake). Both sides reach the same
- * result. The other connection is closed by the side that knows its peer has completed the kept one, so the two nodes
- * are never disconnected.
+ * Decides which of two ready connections to one peer is kept (protocol.md, Handshake). Both sides agree. The side that
+ * knows its peer has completed the kept one closes the other, so the nodes are never disconnected.
  */
 final class DuplicateConnections {
     /**

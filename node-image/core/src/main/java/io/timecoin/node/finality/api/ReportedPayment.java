@@ -5,8 +5,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 
 /**
- * A signed payment that a lock report lists and that this node has not locked. It locks nothing until its inputs are
- * checked.
+ * A signed payment from a lock report that this node has not locked. It locks nothing until its inputs are checked.
  *
  * @param reporter the voter whose disk quota it uses
  * @param awaited the txid of the parent whose output is unknown, or {@link #UNCHECKED}
