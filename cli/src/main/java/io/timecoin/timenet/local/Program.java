@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * replace their jars.
  *
  * @param id a fingerprint of the files
- * @param cache the AOT cache, if a {@link Rehearsal} has produced one
+ * @param cache the AOT cache, if the launcher has trained one
  * @param cryptoLibrary the crypto provider's native library, if the launcher set its folder
  */
 public record Program(
