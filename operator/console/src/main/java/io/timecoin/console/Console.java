@@ -14,7 +14,7 @@ import java.time.Clock;
 import java.util.HexFormat;
 import java.util.Set;
 
-/** The console of one network: pages for a browser, and the same as JSON. */
+/** Serves the web console of one network, as pages for browsers and as JSON. */
 public final class Console implements AutoCloseable {
     private static final int KEY_BYTES = 16;
 
@@ -29,11 +29,11 @@ public final class Console implements AutoCloseable {
     }
 
     /**
-     * Serves a network on loopback from now on.
+     * Starts the console on the loopback interface.
      *
-     * @param port 0 takes any free one
-     * @param key of those who may change the network
-     * @throws IOException if the port cannot be had
+     * @param port 0 picks a free port
+     * @param key the key that authorizes changes
+     * @throws IOException if the port cannot be bound
      */
     public static Console start(WatchedNetwork network, int port, String key, Clock clock)
             throws IOException {
@@ -46,9 +46,9 @@ public final class Console implements AutoCloseable {
     }
 
     /**
-     * Serves a network to other machines too.
+     * Starts the console on any address.
      *
-     * @param hosts the names by which they ask, in small letters
+     * @param hosts the additional allowed {@code Host} names, in lower case
      */
     public static Console start(
             WatchedNetwork network,
@@ -71,24 +71,24 @@ public final class Console implements AutoCloseable {
         }
     }
 
-    /** A key that nobody can guess. */
+    /** Generates a random access key. */
     public static String newKey() {
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
         return HexFormat.of().formatHex(key);
     }
 
-    /** Its first page; who opens it may look, and change nothing. */
+    /** Returns the read-only URL of the start page. */
     public URI address() {
         return address(server.port());
     }
 
-    /** The first page of the console at a port. */
+    /** Returns the read-only URL of a console on this port. */
     public static URI address(int port) {
         return URI.create("http://127.0.0.1:" + port + "/");
     }
 
-    /** The same page for who may change the network: browsers keep what follows the # to themselves. */
+    /** Returns the URL that allows changes. The key is in the fragment, which browsers do not send. */
     public static URI addressWithKey(int port, String key) {
         return URI.create(address(port) + "#key=" + key);
     }

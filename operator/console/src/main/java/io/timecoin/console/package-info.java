@@ -1,4 +1,4 @@
-/** A network in the browser. */
+/** Serves the web console of a network. */
 @NullMarked
 package io.timecoin.console;
 

@@ -3,16 +3,16 @@ package io.timecoin.console.chart;
 import java.time.Instant;
 
 /**
- * A network at one moment, in numbers.
+ * Holds the metrics of a network at one time.
  *
- * @param height of its newest block
- * @param missedSlots of the chain, since it began
- * @param madeFinal payments that became final, as one masternode has counted them since its start
- * @param pending payments in no block yet
- * @param memoryBytes of the largest masternode
- * @param diskBytes of all masternodes that answer
- * @param sent payments of their clients that became final since they started
- * @param waitedSeconds until those were final, together
+ * @param height the height of the newest block
+ * @param missedSlots the chain's total missed slots
+ * @param madeFinal finalized payments, as counted by one masternode since its start
+ * @param pending payments in the mempool
+ * @param memoryBytes the highest resident memory of a masternode
+ * @param diskBytes the total data size of the responding masternodes
+ * @param sent payments from the masternodes' clients that were finalized since the masternodes started
+ * @param waitedSeconds the total finality latency of those payments
  */
 record Sample(
         Instant at,

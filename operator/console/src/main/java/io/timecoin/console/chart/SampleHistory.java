@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last day of a network, a sample a minute, from when the console began to watch. */
+/** Samples a network's metrics every minute while the console runs, and keeps the last 24 hours. */
 public final class SampleHistory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SampleHistory.class);
 
@@ -41,12 +41,12 @@ public final class SampleHistory implements AutoCloseable {
         this.client = new NodeClient(clock);
     }
 
-    /** Takes samples from now on. */
+    /** Starts sampling in the background. */
     public void start() {
         var _ = timer.scheduleAtFixedRate(this::sample, 0, INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** A sample that fails leaves a gap: the charts show it. */
+    /** A failed sample leaves a gap in the charts. */
     private void sample() {
         try {
             take();
@@ -57,7 +57,7 @@ public final class SampleHistory implements AutoCloseable {
         }
     }
 
-    /** Takes one sample, if any masternode answers. */
+    /** Takes one sample, if any masternode responds. */
     void take() throws InterruptedException {
         Look look = looks.now();
         List<MetricsText> meters = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class SampleHistory implements AutoCloseable {
         }
     }
 
-    /** Nothing of a node that does not answer in time: the others count the same. */
+    /** Scrapes a node's metrics; empty if it does not respond in time. */
     private Optional<MetricsText> meters(Look.Node node) throws InterruptedException {
         try {
             return node.answers()
@@ -108,7 +108,7 @@ public final class SampleHistory implements AutoCloseable {
         }
     }
 
-    /** The samples, a list for each figure: what charts draw. */
+    /** Returns the samples as one array per series, for the charts. */
     public synchronized ObjectNode json() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ArrayNode times = json.putArray("at");

@@ -1,4 +1,4 @@
-/** What a network was like over the last day. */
+/** Records the last 24 hours of a network's metrics for the charts. */
 @NullMarked
 package io.timecoin.console.chart;
 

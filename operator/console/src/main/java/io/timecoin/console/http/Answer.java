@@ -3,28 +3,28 @@ package io.timecoin.console.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 
-/** What comes of a question. */
+/** The response to a console request. */
 public sealed interface Answer {
     /**
-     * An answer in JSON.
+     * A JSON response.
      *
-     * @param status of HTTP
+     * @param status the HTTP status code
      */
     record Json(int status, JsonNode body) implements Answer {}
 
     /**
-     * The answer is at another address.
+     * A redirect.
      *
-     * @param location its path
+     * @param location the target path
      */
     record Elsewhere(String location) implements Answer {}
 
-    /** What was asked for. */
+    /** Returns a 200 response. */
     static Answer of(JsonNode body) {
         return new Json(200, body);
     }
 
-    /** No answer, in words: what is wrong and what to do. */
+    /** Returns an error response, whose message says what is wrong and what to do. */
     static Answer error(int status, String message) {
         return new Json(status, JsonNodeFactory.instance.objectNode().put("error", message));
     }

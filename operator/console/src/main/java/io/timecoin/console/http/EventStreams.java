@@ -11,14 +11,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
-/** Sends the content of a page again whenever it has changed (server-sent events), until the browser goes away. */
+/** Streams the content of a page as server-sent events whenever it changes, until the browser disconnects. */
 final class EventStreams {
-    /** Pages that are followed at a time; each asks once a second. */
+    /** The most concurrent streams; each polls once a second. */
     private static final int MOST = 50;
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** Looks without news after which a line is sent all the same: only so does it show that a browser has gone. */
+    /** Unchanged polls after which a keep-alive is sent, because only a write detects a disconnected browser. */
     private static final int QUIET = 15;
 
     private final Site site;
@@ -59,9 +59,9 @@ final class EventStreams {
     }
 
     /**
-     * All that a stream keeps between its turns.
+     * The only state that a stream keeps between polls.
      *
-     * @param content hash of what the browser has
+     * @param content hash of the last content sent
      * @param quiet polls since it changed
      */
     private record Sent(Optional<Hash> content, int quiet) {}

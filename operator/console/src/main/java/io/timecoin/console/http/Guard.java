@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Decides who may ask. Any web page can make a browser send requests to this port, so the browser's word counts on where
- * they come from ({@code Host}, {@code Origin}), and a change needs a key besides, which no other page knows.
+ * Authorizes requests. Any web page can make a browser send requests to this port, so the {@code Host} and {@code
+ * Origin} headers are checked, and a change also needs the key, which other pages do not know.
  *
- * @param key of those who may change the network
- * @param hosts names under which it answers beside localhost and IP addresses
+ * @param key the key that authorizes changes
+ * @param hosts the allowed host names, in addition to localhost and IP addresses
  */
 record Guard(String key, Set<String> hosts) {
     /** Hosts that DNS rebinding cannot produce. Load balancers check health by IP address, or with no host at all. */
@@ -26,7 +26,7 @@ record Guard(String key, Set<String> hosts) {
 
     private static final String BEARER = "Bearer ";
 
-    /** Why a request is refused, or nothing if it is welcome. */
+    /** Returns the error response for a rejected request; empty if the request is allowed. */
     Optional<Answer> refusal(String method, Headers headers) {
         String host = text(headers, "Host");
         String name = host.replaceFirst(":[0-9]{1,5}$", "").toLowerCase(Locale.ROOT);
@@ -79,7 +79,7 @@ record Guard(String key, Set<String> hosts) {
         return Objects.requireNonNullElse(headers.getFirst(name), "");
     }
 
-    /** Says nothing about the key. */
+    /** Omits the key. */
     @Override
     public String toString() {
         return "Guard";

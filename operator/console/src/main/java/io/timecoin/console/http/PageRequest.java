@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is asked for.
+ * Holds the parsed path and query of a request.
  *
- * @param path its parts, e.g. {@code blocks} and {@code 17}; none for {@code /}
- * @param query its first value for each name
+ * @param path the path segments, such as {@code blocks} and {@code 17}; none for {@code /}
+ * @param query the first value of each query parameter
  */
 public record PageRequest(List<String> path, Map<String, String> query) {
     public PageRequest {
@@ -44,12 +44,12 @@ public record PageRequest(List<String> path, Map<String, String> query) {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
-    /** A part of the path, from 0; empty where there is none. */
+    /** Returns a path segment, counted from 0; an empty string if there is none. */
     public String part(int index) {
         return index < path.size() ? path.get(index) : "";
     }
 
-    /** A value of the query, if it is given and not empty. */
+    /** Returns a query parameter, if it is present and not empty. */
     public Optional<String> value(String name) {
         return Optional.ofNullable(query.get(name)).filter(text -> !text.isEmpty());
     }

@@ -2,11 +2,11 @@ package io.timecoin.console.http;
 
 import java.io.IOException;
 
-/** What the server serves. */
+/** Handles the requests that the web server has authorized. */
 public interface Site {
-    /** The content of a page; asked again and again while a browser follows it. */
+    /** Returns the content of a page. An event stream calls this repeatedly. */
     Answer get(PageRequest question) throws InterruptedException;
 
-    /** Does what a person asked for who may. */
+    /** Performs an authorized change. */
     Answer post(PageRequest question) throws IOException;
 }

@@ -8,17 +8,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * Bounds what all clients together make the console buffer. A request is read, and its answer built and written, only during
- * one of a few turns; other requests wait in the kernel. A client that stalls loses its turn and its connection.
+ * Limits concurrent requests, which bounds the memory that clients can make the console buffer. A request is read, and
+ * its response built and written, only while it holds a permit; other requests wait in the kernel. A client that stalls
+ * loses its permit and its connection.
  */
 final class Turns implements AutoCloseable {
-    /** A turn may hold 1 MB of headers, which is the JDK's limit, or one page. */
+    /** The number of permits. Each may buffer 1 MB of headers, which is the JDK's limit, or one page. */
     static final int AT_ONCE = 24;
 
-    /** How long a client may send or read nothing while others wait for a turn. */
+    /** How long a client may stall while others wait for a permit. */
     private static final Duration STALL_UNDER_LOAD = Duration.ofMillis(300);
 
-    /** The same while nobody waits. */
+    /** How long a client may stall while no other request waits. */
     private static final Duration STALL = Duration.ofSeconds(30);
 
     /** Bytes of one write: the JDK's server keeps twice its largest write for as long as a connection lives. */
@@ -26,7 +27,7 @@ final class Turns implements AutoCloseable {
 
     private final Semaphore free = new Semaphore(AT_ONCE, true);
 
-    /** Threads that wait for their client during a turn, and since when, by {@link System#nanoTime}. */
+    /** Permit holders that wait for their client, with the {@link System#nanoTime} at which the wait began. */
     private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
 
     private final Thread watchdog = Thread.ofVirtual().name("console-turns").unstarted(this::watch);
@@ -39,7 +40,7 @@ final class Turns implements AutoCloseable {
         return turns;
     }
 
-    /** Runs an exchange, from the first byte of its request, in a turn. */
+    /** Runs an exchange under a permit, from the first byte of its request. */
     void take(Runnable exchange) {
         begin();
         try {
@@ -49,13 +50,13 @@ final class Turns implements AutoCloseable {
         }
     }
 
-    /** Work of the console's own, which is not counted against the client. */
+    /** Server-side work, which does not count as a stall of the client. */
     @FunctionalInterface
     interface Work {
         Answer answer() throws IOException, InterruptedException;
     }
 
-    /** Does work during a turn. */
+    /** Runs work with the stall timer suspended. The caller must hold a permit. */
     Answer work(Work work) throws IOException, InterruptedException {
         waiting.remove(Thread.currentThread());
         try {
@@ -65,7 +66,7 @@ final class Turns implements AutoCloseable {
         }
     }
 
-    /** Writes during a turn, for as long as the client keeps reading. */
+    /** Writes under a permit, for as long as the client keeps reading. */
     void write(OutputStream out, byte[] bytes) throws IOException {
         for (int from = 0; from < bytes.length; from += SLICE_BYTES) {
             out.write(bytes, from, Math.min(SLICE_BYTES, bytes.length - from));
@@ -74,7 +75,7 @@ final class Turns implements AutoCloseable {
         out.flush();
     }
 
-    /** Gives the turn to others for a while, then waits for a new one. */
+    /** Releases the permit, sleeps, and acquires a new one. */
     void pause(Duration time) throws InterruptedException {
         end();
         try {
@@ -111,7 +112,7 @@ final class Turns implements AutoCloseable {
                 });
             }
         } catch (InterruptedException closed) {
-            // The console stops.
+            // The console is closing.
         }
     }
 

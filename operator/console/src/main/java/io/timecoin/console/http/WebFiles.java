@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** The files that every browser gets: the page around the content, its scripts and styles. */
+/** Loads the static files from the classpath: the HTML shell, scripts and styles. */
 final class WebFiles {
     private static final String FOLDER = "/io/timecoin/console/web/";
     static final String SHELL = "index.html";
@@ -21,12 +21,12 @@ final class WebFiles {
 
     private WebFiles() {}
 
-    /** The type of a file's content; nothing for a kind of file that there is not. */
+    /** Returns a file's content type; empty for an unknown extension. */
     static Optional<String> type(String name) {
         return Optional.ofNullable(TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
     }
 
-    /** The content of a file; nothing for what there is not. */
+    /** Returns a file's content; empty if there is no such file. */
     static Optional<byte[]> content(String name) {
         if (type(name).isEmpty() || name.contains("..")) {
             return Optional.empty();

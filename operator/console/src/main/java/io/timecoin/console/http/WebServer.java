@@ -19,21 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a site to browsers and programs. Each address has three forms, by what the request accepts: a page
- * ({@code text/html}), its content as JSON, and the same again with each change ({@code text/event-stream}).
+ * Serves the console over HTTP. The {@code Accept} header selects one of three forms of each URL: a page ({@code
+ * text/html}), its content as JSON, or a stream of that content's changes ({@code text/event-stream}).
  */
 public final class WebServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
 
-    /** Bytes below which packing costs more than it saves. */
+    /** The size in bytes below which compression costs more than it saves. */
     private static final int WORTH_PACKING = 1_024;
 
-    /** Characters of all header values, which an event stream keeps while it lasts: the default of nginx. */
+    /** The limit on the total length of the header values, which an event stream retains; the default of nginx. */
     private static final int MAX_HEADERS = 32 * 1_024;
 
     private static final String FILES = "files";
 
-    /** Nothing but what this server sends, and no text becomes a script. */
+    /** The Content Security Policy: only same-origin resources, and no inline scripts. */
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
                     + " connect-src 'self'; form-action 'self'; base-uri 'none';"
@@ -55,11 +55,11 @@ public final class WebServer implements AutoCloseable {
     }
 
     /**
-     * Listens, and answers from now on.
+     * Binds the address and starts serving.
      *
-     * @param hosts names under which it answers beside those of this machine
-     * @param key of those who may change something
-     * @throws IOException if the port cannot be had
+     * @param hosts the allowed host names, in addition to localhost and IP addresses
+     * @param key the key that authorizes changes
+     * @throws IOException if the port cannot be bound
      */
     public static WebServer start(
             InetSocketAddress address, Set<String> hosts, Site site, String key)
@@ -74,7 +74,7 @@ public final class WebServer implements AutoCloseable {
         return server;
     }
 
-    /** Where it listens. */
+    /** Returns the bound port. */
     public int port() {
         return server.getAddress().getPort();
     }
@@ -119,7 +119,7 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    /** The page asks for its content itself; only an address that leads to another one is answered at once. */
+    /** Sends the HTML shell, which fetches its own content. Only a search is resolved here, to redirect. */
     private void page(HttpExchange exchange, PageRequest question)
             throws IOException, InterruptedException {
         if (question.part(0).equals("search")
@@ -187,7 +187,7 @@ public final class WebServer implements AutoCloseable {
         return packed.toByteArray();
     }
 
-    /** Stops listening, and ends those who follow a page. */
+    /** Stops listening, and closes the event streams. */
     @Override
     public void close() {
         server.stop(0);

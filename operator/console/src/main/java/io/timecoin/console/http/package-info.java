@@ -1,4 +1,4 @@
-/** The console's own little web server: who may ask, and how answers leave. */
+/** Contains the console's HTTP server, with its authorization, request limits and event streams. */
 @NullMarked
 package io.timecoin.console.http;
 

@@ -13,10 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A network at one moment.
+ * Holds the state of a network and its nodes at one time.
  *
- * @param network what is wanted, with the status that was seen last
- * @param nodes its masternodes by name
+ * @param network the resource, with its latest status
+ * @param nodes its masternodes, sorted by name
  */
 public record Look(Instant at, TimeNetwork network, List<String> events, List<Node> nodes) {
     public Look {
@@ -25,10 +25,10 @@ public record Look(Instant at, TimeNetwork network, List<String> events, List<No
     }
 
     /**
-     * A masternode.
+     * A polled masternode.
      *
-     * @param status what it answers to {@code GET /status}; empty where it does not
-     * @param silence why it does not answer; empty where it does
+     * @param status its response to {@code GET /status}; empty if the poll failed
+     * @param silence why the poll failed; an empty string if it succeeded
      */
     public record Node(
             String name, NodeAccess access, Optional<NodeStatus> status, String silence) {
@@ -50,12 +50,12 @@ public record Look(Instant at, TimeNetwork network, List<String> events, List<No
                 network.getStatus(), () -> TimeNetworkStatus.builder().build());
     }
 
-    /** The masternode that is furthest: it knows of the chain what the others know. */
+    /** Returns the responding masternode with the highest block. */
     public Optional<Node> best() {
         return nodes.stream().filter(Node::answers).max(Comparator.comparingLong(Node::height));
     }
 
-    /** Names of the members of the chain by node id, as the nodes tell them. */
+    /** Returns the names of the voters by node ID, as the nodes report them. */
     public Map<String, String> names() {
         Map<String, String> names = new HashMap<>();
         nodes.stream()

@@ -13,9 +13,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Looks at a network for all who ask, at most once a second. */
+/** Polls a network at most once a second, and shares the snapshot among all callers. */
 public final class Looks implements AutoCloseable {
-    /** How old a look may be: people see no difference, and many browsers cost no more than one. */
+    /** The maximum age of a snapshot: too short for users to notice, yet many browsers cost no more than one. */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     private final WatchedNetwork network;
@@ -23,7 +23,7 @@ public final class Looks implements AutoCloseable {
     private final NodeClient client;
     private final ExecutorService questions = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** One looks, the others wait for what it sees. */
+    /** Lets one thread poll while the others wait for its result. */
     private final ReentrantLock looking = new ReentrantLock();
 
     private Optional<Look> last = Optional.empty();
@@ -34,7 +34,7 @@ public final class Looks implements AutoCloseable {
         this.client = new NodeClient(clock);
     }
 
-    /** The network as it is, or was a second ago. */
+    /** Returns a snapshot that is at most a second old. */
     public Look now() throws InterruptedException {
         looking.lockInterruptibly();
         try {

@@ -3,15 +3,15 @@ package io.timecoin.console.network;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a person can do to a rollout from the console. */
+/** Lists the rollout operations that the console offers. */
 public enum NetworkChange {
-    /** The wave in work ends, and no other begins. */
+    /** Pauses the rollout, so that no further wave begins. */
     PAUSE("pause"),
-    /** A paused rollout goes on. */
+    /** Resumes a paused rollout. */
     GO_ON("go-on"),
-    /** A rollout that holds at its canaries continues. */
+    /** Promotes a rollout that is held at its canaries. */
     PROMOTE("promote"),
-    /** The last change of the image is taken back. */
+    /** Rolls back the last image change. */
     ROLL_BACK("roll-back");
 
     private final String text;
@@ -20,7 +20,7 @@ public enum NetworkChange {
         this.text = text;
     }
 
-    /** The change that requests name so. */
+    /** Returns the operation with this name in a request path. */
     public static Optional<NetworkChange> of(String text) {
         return Arrays.stream(values()).filter(change -> change.text.equals(text)).findFirst();
     }

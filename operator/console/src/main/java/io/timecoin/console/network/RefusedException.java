@@ -1,6 +1,6 @@
 package io.timecoin.console.network;
 
-/** A change that cannot be; the message says why and what to do. */
+/** Signals that a change was rejected; the message says why and what to do. */
 public final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 

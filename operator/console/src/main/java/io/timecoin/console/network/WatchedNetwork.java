@@ -6,21 +6,21 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SortedMap;
 
-/** A network as the platform that runs it shows it to the console. Each call looks anew. */
+/** Gives the console access to a network on its platform. Each call reads the current state. */
 public interface WatchedNetwork {
-    /** What is wanted of it, with the status that was seen last. */
+    /** Returns the resource, with its latest status. */
     TimeNetwork seen();
 
-    /** Lines {@code <time> <reason>: <message>} of what was decided, the oldest first. */
+    /** Returns the events as lines of {@code <time> <reason>: <message>}, oldest first. */
     List<String> events();
 
-    /** Where its masternodes answer, by name; those included that are down. */
+    /** Returns the RPC endpoints of the masternodes by name, including those that are down. */
     SortedMap<String, NodeAccess> nodes();
 
     /**
-     * Wants something else of the network; returns before it is done.
+     * Requests a change, and returns before it is complete.
      *
-     * @throws RefusedException if it cannot be
+     * @throws RefusedException if the change is not possible
      */
     void change(NetworkChange change) throws IOException, RefusedException;
 }

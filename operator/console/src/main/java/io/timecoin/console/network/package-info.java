@@ -1,4 +1,4 @@
-/** What the console asks of a network, wherever it runs. */
+/** Gives the console platform-independent access to a network, and caches snapshots of it. */
 @NullMarked
 package io.timecoin.console.network;
 

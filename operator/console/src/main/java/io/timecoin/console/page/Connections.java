@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Every pair of masternodes, and what connects it. */
+/** Builds the connections page, which shows the link between each pair of masternodes. */
 final class Connections {
-    /** Seconds to which the beginning of a connection is rounded: nodes tell its age, which is never told twice alike. */
+    /** Seconds to which a connection's start is rounded. Nodes report its age, so the computed start jitters. */
     private static final long PRECISION = 10;
 
     private final Look look;

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The worst thing that is wrong with a network, in words for people who do not know its conditions.
+ * Explains a network's most severe problem to users who do not know its conditions.
  *
  * @param advice what to do about it
  */
 record Diagnosis(String sentence, String advice) {
-    /** @param troubles the conditions of the status that are not as they should be */
+    /** Diagnoses a status from its unhealthy conditions. */
     static Diagnosis of(TimeNetworkStatus status, List<Condition> troubles) {
         Function<String, Optional<Condition>> trouble =
                 type -> troubles.stream().filter(one -> type.equals(one.getType())).findFirst();
@@ -109,7 +109,7 @@ record Diagnosis(String sentence, String advice) {
                 .filter(_ -> "MasternodesDown".equals(degraded.getReason()));
     }
 
-    /** A heading for a condition that is not as it should be; its type alone would read as the opposite. */
+    /** Returns a heading for an unhealthy condition, whose type alone would read as the opposite. */
     static String title(Condition trouble) {
         return switch (trouble.getType()) {
             case "Ready" -> "Not ready";

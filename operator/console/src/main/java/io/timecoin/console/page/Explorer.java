@@ -38,7 +38,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Blocks, transactions, addresses and masternodes, as the masternode that is furthest knows them. */
+/** Builds the explorer pages (blocks, transactions, addresses, masternodes) from the node with the highest block. */
 record Explorer(Look look, RpcClient node) {
     /** The JSON-RPC code with which a node refuses a malformed id or address. */
     private static final int INVALID_PARAMETER = -32_602;
@@ -49,7 +49,7 @@ record Explorer(Look look, RpcClient node) {
     /** Transactions on a page, of a block or an address. */
     private static final int TRANSACTIONS = 50;
 
-    /** Transactions that are read to compute one fee: as many as a wallet spends from at once. */
+    /** The most parent transactions read to compute one fee: as many as a wallet spends from at once. */
     private static final int MAX_PARENTS = 500;
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
@@ -58,7 +58,7 @@ record Explorer(Look look, RpcClient node) {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** Blocks from the newest, or from the one that {@code below} names. */
+    /** Lists blocks in descending order, from the head or from below the height {@code below}. */
     Answer blocks(PageRequest question) throws RpcException, InterruptedException {
         long head = node.call(Calls.blockCount());
         long below =
@@ -83,7 +83,7 @@ record Explorer(Look look, RpcClient node) {
         return Answer.of(json);
     }
 
-    /** One block, who signed it, and a page of its transactions. */
+    /** Shows a block, its signers, and a page of its transactions. */
     Answer block(PageRequest question) throws RpcException, InterruptedException {
         String id = question.part(1);
         Call<BlockSummary> call = isHeight(id) ? Calls.block(number(id)) : Calls.block(hash(id));
@@ -104,7 +104,7 @@ record Explorer(Look look, RpcClient node) {
         return Answer.of(json);
     }
 
-    /** Who signed, and who of today's masternodes did not. */
+    /** Lists the signers, and the current voters that did not sign. */
     private ObjectNode signers(List<PublicKey> voters) {
         Map<String, String> names = look.names();
         TreeSet<String> missing = new TreeSet<>(names.values());
@@ -138,7 +138,7 @@ record Explorer(Look look, RpcClient node) {
         return Answer.of(json);
     }
 
-    /** Empty for a coinbase, and where the transactions that it spends from are pruned or too many to ask for. */
+    /** Returns the fee; empty for a coinbase, and if the parent transactions are pruned or too many to fetch. */
     private Optional<Long> fee(Transaction transaction) throws RpcException, InterruptedException {
         Map<Hash, List<OutPoint>> byParent =
                 transaction.spends().stream().collect(Collectors.groupingBy(OutPoint::txid));
@@ -178,7 +178,7 @@ record Explorer(Look look, RpcClient node) {
                 .toList();
     }
 
-    /** What an address has, and a page of what moved it. */
+    /** Shows an address's balance and a page of its history. */
     Answer address(PageRequest question) throws RpcException, InterruptedException {
         Address address = parse(question.part(1), Address::parse, "an address");
         List<HistoryEntry> history =
@@ -213,7 +213,7 @@ record Explorer(Look look, RpcClient node) {
                 before.isEmpty() ? Optional.empty() : Optional.of(hash(before)));
     }
 
-    /** A masternode: what the chain says of it, and what it says itself. */
+    /** Shows a masternode's registration and its own status. */
     Answer masternode(String name) throws RpcException, InterruptedException {
         Optional<JsonNode> registered =
                 node.call(Calls.masternodes()).stream()
@@ -233,7 +233,7 @@ record Explorer(Look look, RpcClient node) {
         return Answer.of(json);
     }
 
-    /** Leads to what a person means by a height, a hash, an id, an address or a name. */
+    /** Redirects to the page for a height, block hash, transaction ID, address or masternode name. */
     Answer search(String text) throws RpcException, InterruptedException {
         String wanted = text.strip();
         String id = wanted.toLowerCase(Locale.ROOT);

@@ -10,7 +10,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import java.util.Optional;
 
-/** The first page: is the network well? */
+/** Builds the start page, which shows the network's health, masternodes and recent blocks. */
 final class Overview {
     private Overview() {}
 
@@ -27,7 +27,7 @@ final class Overview {
         return json;
     }
 
-    /** What stands above every page that is followed: whose it is, whether that is well, and its status. */
+    /** Builds the fields that all live pages share: the network's name, health, spec and status. */
     static ObjectNode header(Look look) {
         JsonNode whole = TimeNetworkCodec.toTree(look.network());
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("network", look.name());
@@ -37,7 +37,7 @@ final class Overview {
         return json;
     }
 
-    /** How many masternodes help to make payments final. */
+    /** Counts the masternodes that approve payments. */
     private static long approving(Look look) {
         return look.nodes().stream()
                 .flatMap(node -> node.status().stream())

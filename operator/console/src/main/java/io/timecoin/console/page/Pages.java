@@ -15,7 +15,7 @@ import io.timecoin.console.network.WatchedNetwork;
 import java.io.IOException;
 import java.util.Optional;
 
-/** All pages of a network. */
+/** Routes the console's requests to its pages and rollout operations. */
 public record Pages(WatchedNetwork network, Looks looks, SampleHistory history) implements Site {
     private static final int NO_GATEWAY = 502;
 

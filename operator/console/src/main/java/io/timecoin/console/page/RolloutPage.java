@@ -16,9 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The rollout in progress or the last one, masternode by masternode. */
+/** Builds the rollout page, which shows the current or last rollout for each masternode. */
 final class RolloutPage {
-    /** Events that are shown: about those of the last ten rollouts of a small network. */
+    /** The number of events shown: roughly the last ten rollouts of a small network. */
     private static final int EVENTS = 100;
 
     private final Look look;
@@ -86,7 +86,7 @@ final class RolloutPage {
                 : "as before";
     }
 
-    /** Whether a sentence is about a masternode. */
+    /** Whether a message mentions a masternode. */
     private static boolean names(String sentence, String masternode) {
         return Pattern.compile("(?<![\\w-])" + Pattern.quote(masternode) + "(?![\\w-])")
                 .matcher(sentence)

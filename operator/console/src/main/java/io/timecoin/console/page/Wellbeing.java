@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether a network is well, in one sentence.
+ * Summarizes a network's health as a level and one sentence.
  *
- * @param advice what to do; empty where there is nothing to do
- * @param troubles the conditions that are not as they should be: their words say what to do
+ * @param advice what to do; empty if no action is needed
+ * @param troubles the unhealthy conditions, whose messages say what to do
  */
 record Wellbeing(Level level, String sentence, String advice, List<Condition> troubles) {
-    /** What people do with a network, and the conditions that say whether they can. */
+    /** The conditions that determine whether the network is available to its users. */
     private static final Set<String> SERVICE = Set.of("Ready", "BlocksAdvancing", "PaymentsFinal");
 
     enum Level {

@@ -1,4 +1,4 @@
-/** What each page shows, as JSON. */
+/** Builds the JSON content of each console page. */
 @NullMarked
 package io.timecoin.console.page;
 

@@ -5,11 +5,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Renders the masternodes that a network's voters vote to seat. Nodes reload the list when it changes. They find it beside
- * the list of peers, so no setting names it: it is no part of a revision, and images without seats ignore it.
+ * Renders the list of masternodes that a network's voters vote to seat. Nodes reload it when it changes. They find it
+ * next to the peer list, so no setting names it: it is not part of a revision, and images without seats ignore it.
  */
 public final class EndorsementList {
-    /** Name of the file, in the directory of the list of peers. */
+    /** The file name, in the directory of the peer list. */
     public static final String FILE = "endorsed.yaml";
 
     private EndorsementList() {}

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Renders the genesis of a network from its spec and the keys of its masternodes. Written once, never changed. */
+/** Renders the genesis of a network from its spec and its masternodes' keys. It is written only once. */
 public final class GenesisFile {
     private GenesisFile() {}
 
     /**
-     * The genesis as text.
+     * Renders the genesis as JSON.
      *
-     * @param created when the network was created; its slots begin with the next full interval after
-     * @throws IllegalArgumentException if the spec holds an address or amount that the chain refuses
+     * @param created the network's creation time; its slots begin at the next full interval
+     * @throws IllegalArgumentException if the spec has an address or amount that the chain rejects
      */
     public static String render(
             TimeNetwork network, List<KeyedMasternode> masternodes, Instant created) {
@@ -29,11 +29,11 @@ public final class GenesisFile {
     }
 
     /**
-     * The genesis as text.
+     * Renders the genesis as JSON, with additional allocations.
      *
-     * @param created when the network was created; its slots begin with the next full interval after
-     * @param funding what the platform allocates beside the spec
-     * @throws IllegalArgumentException if the spec holds an address or amount that the chain refuses
+     * @param created the network's creation time; its slots begin at the next full interval
+     * @param funding the platform's allocations, in addition to those of the spec
+     * @throws IllegalArgumentException if the spec has an address or amount that the chain rejects
      */
     public static String render(
             TimeNetwork network,

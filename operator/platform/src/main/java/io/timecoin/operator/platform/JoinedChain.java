@@ -9,15 +9,15 @@ import io.timecoin.node.masternode.AdmissionRule;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What follows for a network from the genesis of the chain that it joined. */
+/** Applies the genesis of a joined chain to the spec of the network that joins it. */
 public final class JoinedChain {
     private JoinedChain() {}
 
     /**
-     * The network with what the genesis decides in place of what its spec leaves out: the interval of blocks, and who may become a
-     * masternode. For decisions alone: stored like this, it would be refused.
+     * Returns the network with the block interval and admission rule of the genesis. Use the result only for decisions:
+     * validation would reject it if it were stored.
      *
-     * @param genesis asked only if the network joins a chain; empty until a node has fetched it
+     * @param genesis called only if the network joins a chain; empty until a node has fetched the genesis
      */
     public static TimeNetwork resolve(TimeNetwork network, Supplier<Optional<Genesis>> genesis) {
         return network.getSpec().chain().join() == null

@@ -7,14 +7,14 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import java.util.Optional;
 
-/** A masternode whose key is made, so that a genesis, its peers and a registration can name it. */
+/** A masternode with its public key, which the genesis, the peer list and a registration need. */
 public record KeyedMasternode(Masternodes.Wanted wanted, PublicKey key) {
-    /** What people call it, e.g. {@code gold-0}. */
+    /** Returns its name, such as {@code gold-0}. */
     public String name() {
         return wanted.name();
     }
 
-    /** The masternode as the chain knows it; rewards go to its own key unless its pool names an address. */
+    /** Returns its member record on the chain. Rewards go to its own key unless its pool names an address. */
     Member member(NetworkType network) {
         String rewards =
                 Optional.ofNullable(wanted.pool().rewardAddress())

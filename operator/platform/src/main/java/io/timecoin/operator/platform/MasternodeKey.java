@@ -7,12 +7,12 @@ import io.timecoin.node.crypto.PublicKey;
 import java.security.SecureRandom;
 
 /**
- * The identity of a masternode.
+ * Holds the Ed25519 key pair that identifies a masternode.
  *
  * @param pem the private key, PKCS#8 as {@code openssl genpkey -algorithm ed25519} writes it
  */
 public record MasternodeKey(String pem, PublicKey publicKey) {
-    /** Makes a key from the randomness of the machine. */
+    /** Generates a key with {@link SecureRandom}. */
     public static MasternodeKey generate() {
         byte[] random = new byte[Ed25519.SEED_LENGTH];
         new SecureRandom().nextBytes(random);
@@ -20,7 +20,7 @@ public record MasternodeKey(String pem, PublicKey publicKey) {
     }
 
     /**
-     * The key that a text holds, for people who bring their own: in each form that {@link PrivateKeyText} knows.
+     * Parses a user-supplied key in any format that {@link PrivateKeyText} supports.
      *
      * @throws IllegalArgumentException if it is not an unencrypted Ed25519 key
      */
@@ -33,12 +33,12 @@ public record MasternodeKey(String pem, PublicKey publicKey) {
                 PrivateKeyText.format(seed), new Ed25519().signer(seed).publicKey());
     }
 
-    /** The 32 secret bytes that the key pair is made of. */
+    /** Returns the secret 32-byte seed of the key pair. */
     public Bytes seed() {
         return PrivateKeyText.parse(pem);
     }
 
-    /** Never the private key: records end up in logs. */
+    /** Omits the private key, because records end up in logs. */
     @Override
     public String toString() {
         return "key of " + publicKey;

@@ -4,14 +4,14 @@ import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import java.util.List;
 
-/** The masternodes that a spec asks for. */
+/** Lists the masternodes that a spec asks for. */
 public final class Masternodes {
     private Masternodes() {}
 
     /**
-     * One masternode.
+     * A masternode of the spec.
      *
-     * @param ordinal its number in the pool, from 0
+     * @param ordinal its index in the pool, from 0
      */
     public record Wanted(MasternodePool pool, int ordinal) {
         public String name() {
@@ -19,7 +19,7 @@ public final class Masternodes {
         }
     }
 
-    /** In the order of the pools, and of their numbers within a pool. */
+    /** Returns the masternodes in pool order, then by ordinal. */
     public static List<Wanted> of(TimeNetworkSpec spec) {
         return spec.masternodes().stream()
                 .flatMap(pool -> spec.ordinals(pool).mapToObj(ordinal -> new Wanted(pool, ordinal)))

@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Meters of a node or an operator in the text format of Prometheus. */
+/** Reads the metrics of a node or an operator from the Prometheus text format. */
 public record MetricsText(String text) {
-    /** The value of a meter, with its labels as they are written; 0 where it has none. */
+    /** Returns the value of a metric, given with its labels exactly as exposed; 0 if it is absent. */
     public double value(String meter) {
         return find(meter).orElse(0.0);
     }
 
-    /** The same, and nothing where it has none. */
+    /** Like {@link #value}, but empty if the metric is absent. */
     public Optional<Double> find(String meter) {
         return text.lines()
                 .filter(line -> line.startsWith(meter + " "))

@@ -16,12 +16,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Asks nodes over HTTP. A question that fails is an answer too, never an exception. */
+/** Polls nodes over HTTP. A failed poll is returned as a value, never thrown. */
 public final class NodeClient implements AutoCloseable {
-    /** A node answers from memory; longer than this and it is not well. */
+    /** A node responds from memory, so a slower one is unhealthy. */
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
-    /** The answer of one node. */
+    /** The result of polling one node. */
     public record Answer(Health health, boolean ready) {}
 
     private final HttpClient http =
@@ -36,10 +36,10 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * Status and readiness of a node.
+     * Polls a node's status and readiness.
      *
-     * @param rpc the node's RPC port, e.g. {@code http://127.0.0.1:24101}
-     * @param instance the Pod or process that is asked
+     * @param rpc the node's RPC endpoint, such as {@code http://127.0.0.1:24101}
+     * @param instance the ID of the polled Pod or process
      */
     public Answer ask(URI rpc, String instance) {
         Health health = health(rpc, instance);
@@ -50,7 +50,7 @@ public final class NodeClient implements AutoCloseable {
         };
     }
 
-    /** Status of a node, where the platform knows its readiness from elsewhere. */
+    /** Polls only the status, for a platform that has another source of readiness. */
     public Health health(URI rpc, String instance) {
         try {
             return health(get(rpc, "/status"), instance);
@@ -67,7 +67,7 @@ public final class NodeClient implements AutoCloseable {
         }
     }
 
-    /** A node that cannot answer now says so with a status of 500 and above, and none says that it knows no status. */
+    /** A node that cannot respond returns a 5xx code. Any other error code means that the process is not a node. */
     private Health health(HttpResponse<String> answer, String instance) {
         int code = answer.statusCode();
         if (code == HttpURLConnection.HTTP_OK) {
@@ -90,15 +90,15 @@ public final class NodeClient implements AutoCloseable {
         }
     }
 
-    /** The text at a path of a node, as {@code GET} gives it. */
+    /** Returns the response body of a {@code GET} request to a node. */
     public String text(URI rpc, String path) throws IOException, InterruptedException {
         return get(rpc, path).body();
     }
 
     /**
-     * Tells a node that the rollout is complete; a node that does not know this or is away is left as it is.
+     * Notifies a node that the rollout is complete. A node that is unreachable or lacks the endpoint is skipped.
      *
-     * @param token what the node asks of clients off its machine; none on loopback
+     * @param token the bearer token that the node requires of remote clients; empty on loopback
      */
     public void finalizeUpgrade(URI rpc, Optional<String> token) {
         HttpRequest.Builder request =
@@ -107,7 +107,7 @@ public final class NodeClient implements AutoCloseable {
         try {
             http.send(request.build(), BodyHandlers.discarding());
         } catch (IOException away) {
-            // told again with the next rollout; until then the node keeps to the older formats
+            // The next rollout retries; until then the node keeps the older formats.
             return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -123,7 +123,7 @@ public final class NodeClient implements AutoCloseable {
         return HttpRequest.newBuilder(rpc.resolve(path)).timeout(LIMIT);
     }
 
-    /** Why a node did not answer, as a part of a sentence. */
+    /** Describes why a request failed, as a sentence fragment. */
     public static String cause(IOException e) {
         return switch (e) {
             case HttpTimeoutException _ -> "no answer within " + LIMIT.toSeconds() + " s";

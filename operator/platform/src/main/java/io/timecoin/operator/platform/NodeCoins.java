@@ -12,11 +12,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The coins of owners, as a node knows them. */
+/** Lists the spendable coins of addresses through a node's RPC. */
 public record NodeCoins(RpcClient node) {
     private static final int INVALID_PARAMETER = -32_602;
 
-    /** All coins of addresses that no final or pending transaction spends. */
+    /** Returns all coins of these addresses that no final or pending transaction spends. */
     public List<Coin> of(Collection<Address> owners) throws RpcException, InterruptedException {
         return of(owners, 0);
     }

@@ -12,24 +12,24 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import java.util.Optional;
 
-/** Transactions and what they spend, as a node that follows the chain knows them. */
+/** Sends transactions, and queries them and their inputs, through the RPC of a synced node. */
 record NodeTransactions(RpcClient node) {
     /** Sends a transaction for the first time or again. */
     void send(Transaction transaction) throws RpcException, InterruptedException {
         node.call(Calls.send(transaction));
     }
 
-    /** Blocks since a transaction, its own included; 0 while it is in none; nothing where the node does not know it. */
+    /** Returns a transaction's confirmations: 0 while it is in no block, and empty if the node does not know it. */
     Optional<Long> confirmations(Hash txid) throws RpcException, InterruptedException {
         return node.find(Calls.transaction(txid)).map(KnownTransaction::confirmations);
     }
 
-    /** Whether an output is there and no transaction spends it. */
+    /** Whether an output exists and no transaction spends it. */
     boolean isUnspent(OutPoint output) throws RpcException, InterruptedException {
         return node.find(Calls.outputState(output)).filter(OutputState::unspent).isPresent();
     }
 
-    /** Whether no block can take a transaction any more, for another has what it spends. All of that was in blocks. */
+    /** Whether a conflicting spend keeps a transaction from ever confirming. Its inputs must have been in blocks. */
     boolean isTooLate(Transaction transaction) throws RpcException, InterruptedException {
         for (OutPoint input : transaction.spends()) {
             Optional<OutputState> state = node.find(Calls.outputState(input));
@@ -44,7 +44,7 @@ record NodeTransactions(RpcClient node) {
         return state.finalSpender().filter(spender -> !spender.equals(txid)).isPresent();
     }
 
-    /** The rule set in force. The first one stands in where a node does not say: its fee is enough on any chain. */
+    /** Returns the active rule set. If the node reports none, returns the first, whose fee suffices on any chain. */
     RuleSet rules() throws RpcException, InterruptedException {
         try {
             return RuleSet.of(node.call(Calls.rules()).inForce()).orElse(RuleSet.NEWEST);

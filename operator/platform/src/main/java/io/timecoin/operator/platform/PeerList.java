@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Renders the list of peers that all nodes of a network read, and read again when it changes. */
+/** Renders the peer list that all nodes of a network read, and reload when it changes. */
 public final class PeerList {
     private static final YAMLMapper YAML =
             new YAMLMapper(
@@ -24,13 +24,13 @@ public final class PeerList {
     private PeerList() {}
 
     /**
-     * A masternode as its peers know it.
+     * A masternode's entry in the peer list.
      *
-     * @param address where they reach it, host:port
+     * @param address its peer-to-peer address, as host:port
      */
     public record Entry(String name, PublicKey key, String address) {}
 
-    /** The network's own masternodes, then the others. */
+    /** Renders the network's own masternodes, followed by the other peers. */
     public static String render(List<Entry> masternodes, List<Peer> others) {
         List<Map<String, String>> entries = new ArrayList<>();
         for (Entry masternode : masternodes) {

@@ -7,13 +7,13 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The image that a network goes back to. */
+/** Finds the image that a manual rollback returns to. */
 public final class PreviousImage {
     private PreviousImage() {}
 
     /**
-     * The image of the last rollout that completed with another one than is wanted. The stable image comes first: it is
-     * another one than the wanted while a change goes on or has failed.
+     * Returns the most recent successfully rolled out image that differs from the desired one. The stable image comes
+     * first: it differs while a rollout is in progress or has failed.
      */
     public static Optional<String> of(TimeNetworkStatus status, String wanted) {
         Stream<String> stable =

@@ -25,20 +25,20 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Has the chain count a masternode, or count it no more, with coins of the network's funding key. The platform asks for
- * it again and again until the chain has done it.
+ * Registers and deregisters masternodes, paying with the network's funding key. The platform repeats each call until
+ * the change takes effect on the chain.
  *
- * <p>An owner who spends a coin twice may freeze it (consensus.md, Finality). So a transaction is kept before it is
- * sent, is sent again where it was lost, and nothing else is signed for its masternode before it is in a block or
- * another transaction has what it spends. For the same reason the caller keeps faucets and loads from the funding key's
- * coins meanwhile.
+ * <p>A double spend may freeze the coin (consensus.md, Finality). So a transaction is persisted before it is sent and
+ * resent if it was lost, and nothing else is signed for its masternode until it is in a block or another transaction
+ * has spent its input. For the same reason the caller must keep faucets and load generators off the funding key
+ * meanwhile.
  *
- * <p>Collateral comes back: the transaction that deregisters a masternode spends the output that locks it.
+ * <p>A deregistration returns the collateral, by spending the output that locks it.
  */
 public final class Registrar {
     /**
-     * Changes take effect one a block, and few wait. One that has none after so many blocks was undone by somebody with
-     * the masternode's key.
+     * One membership change takes effect per block, and the queue is short. A change without effect after this many
+     * blocks was undone by another holder of the masternode's key.
      */
     private static final long LONGEST_QUEUE = 20;
 
@@ -51,8 +51,9 @@ public final class Registrar {
     private final InstantSource clock;
 
     /**
-     * @param node one that follows the chain; best the one that faucets and loads ask for coins
-     * @param funding pays fees and collateral, and owns what is left of them
+     * Creates a registrar in which {@code funding} pays fees and collateral, and receives the change.
+     *
+     * @param node a synced node, preferably the one that faucets and load generators query for coins
      */
     public Registrar(
             Genesis genesis,
@@ -69,15 +70,15 @@ public final class Registrar {
         this.clock = clock;
     }
 
-    /** What has to be sent for a masternode, if anything. */
+    /** Sends the transaction that a masternode needs, if any. */
     private interface Step {
         void take() throws RpcException, WalletException, InterruptedException;
     }
 
     /**
-     * Registers a masternode that the chain does not count.
+     * Registers an unregistered masternode.
      *
-     * @return what keeps it from that; nothing while it is on its way
+     * @return what blocks the registration; empty while it is pending
      */
     public Optional<Obstacle> register(Masternodes.Wanted masternode, MasternodeKey key)
             throws InterruptedException {
@@ -87,8 +88,7 @@ public final class Registrar {
                 return;
             }
             if (collateral(name).isPresent()) {
-                // It left by other hands than these: what it locked comes back before more is
-                // locked.
+                // It was deregistered externally: reclaim the old collateral before locking more.
                 leave(name, key);
             } else {
                 join(new KeyedMasternode(masternode, key.publicKey()), key);
@@ -97,9 +97,9 @@ public final class Registrar {
     }
 
     /**
-     * Deregisters a masternode that the chain counts.
+     * Deregisters a registered masternode.
      *
-     * @return what keeps it from that; nothing while it is on its way
+     * @return what blocks the deregistration; empty while it is pending
      */
     public Optional<Obstacle> deregister(String masternode, MasternodeKey key)
             throws InterruptedException {
@@ -122,7 +122,7 @@ public final class Registrar {
         }
     }
 
-    /** Whether what was signed last has still to take effect; it is sent again where the node does not know it. */
+    /** Whether the last signed transaction has yet to take effect. Resends it if the node does not know it. */
     private boolean isOnItsWay(String masternode, boolean joins)
             throws RpcException, InterruptedException {
         Optional<Transaction> last = last(masternode);
@@ -196,7 +196,7 @@ public final class Registrar {
         }
     }
 
-    /** Those in blocks, for a node that is started again may have lost what final transactions make. */
+    /** Uses only coins in blocks: a restarted node may have lost the outputs of unconfirmed final transactions. */
     private List<Coin> coins(String masternode) throws RpcException, InterruptedException {
         Set<OutPoint> promised =
                 sent.all().entrySet().stream()
@@ -210,7 +210,7 @@ public final class Registrar {
                         .toList();
     }
 
-    /** What the last transaction locked for the masternode, if it still does. */
+    /** Returns the collateral that the masternode's last transaction locked, if it is still unspent. */
     private Optional<Coin> collateral(String masternode) throws RpcException, InterruptedException {
         Optional<Coin> locked = last(masternode).flatMap(this::locked);
         return locked.isPresent() && transactions.isUnspent(locked.get().outpoint())

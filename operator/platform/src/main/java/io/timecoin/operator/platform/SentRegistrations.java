@@ -4,13 +4,13 @@ import io.timecoin.node.chain.Transaction;
 import java.util.Map;
 
 /**
- * Where a platform keeps the transactions by which masternodes join and leave, so that they outlive the process that signed
- * them. They are no secret.
+ * Persists the registration and deregistration transactions of masternodes, so that they outlive the process that
+ * signed them. They are not secret.
  */
 public interface SentRegistrations {
-    /** The last one of each masternode, by its name. */
+    /** Returns the last transaction of each masternode, by name. */
     Map<String, Transaction> all();
 
-    /** Keeps one in place of the last of that masternode; returns once it is safe. */
+    /** Replaces a masternode's last transaction, and returns once it is durable. */
     void keep(String masternode, Transaction transaction);
 }

@@ -12,12 +12,12 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.util.Optional;
 
 /**
- * Whether a network shares its chain with other owners, by its spec and stored status. A shared chain outlives the network,
- * and may need its keys and its masternodes' locks.
+ * Determines from the spec and the stored status whether a network shares its chain with other owners. A shared chain
+ * outlives the network, and may need its keys and its masternodes' locks.
  */
 public record SharedChain(TimeNetworkSpec spec, Optional<ChainStatus> chain) {
 
-    /** By the status that the resource carries. */
+    /** Uses the resource's own status. */
     public static SharedChain of(TimeNetwork network) {
         return new SharedChain(
                 network.getSpec(),
@@ -39,7 +39,7 @@ public record SharedChain(TimeNetworkSpec spec, Optional<ChainStatus> chain) {
                 .isPresent();
     }
 
-    /** What becomes of a pool's volumes on Kubernetes: a masternode's volume holds locks that a shared chain may need. */
+    /** Returns the reclaim policy of a pool's volumes on Kubernetes. They hold locks that a shared chain may need. */
     public ReclaimPolicy reclaim(MasternodePool pool) {
         return pool.tier() != Tier.NONE && isShared()
                 ? ReclaimPolicy.RETAIN

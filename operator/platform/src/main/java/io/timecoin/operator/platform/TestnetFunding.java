@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The coins that the genesis of a test network pays to one key: what a faucet gives away, and collateral. */
+/** Defines the coins that a Testnet genesis allocates to the funding key, for the faucet and for collateral. */
 public final class TestnetFunding {
     /**
-     * How many outputs of how many TIME. A fee is a share of all that a transaction moves, change included, so coins of
-     * several sizes keep payments cheap; the largest ones pay the collateral of any tier.
+     * The number of outputs for each amount in TIME. A fee is a share of a transaction's total, change included, so
+     * coins of several sizes keep payments cheap; the largest ones cover the collateral of any tier.
      */
     private static final Map<Long, Integer> COINS =
             Map.of(250_000L, 4, 25_000L, 12, 2_000L, 40, 200L, 60);
 
     private TestnetFunding() {}
 
-    /** What the genesis pays to the key. */
+    /** Returns the genesis allocations for the key. */
     public static List<Genesis.Allocation> allocations(PublicKey key) {
         String address = Address.of(key, NetworkType.TESTNET).toString();
         return COINS.entrySet().stream()

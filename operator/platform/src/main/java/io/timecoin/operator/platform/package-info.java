@@ -1,4 +1,4 @@
-/** What every platform does alike: genesis, keys and peers of a network's nodes, and asking them how they are. */
+/** Contains the code that both platforms share: genesis, keys, peer lists, registration, and polling of nodes. */
 @NullMarked
 package io.timecoin.operator.platform;
 

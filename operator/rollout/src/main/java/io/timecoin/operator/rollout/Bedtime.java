@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who may go to sleep now, and how quickly.
+ * Decides which masternodes may hibernate now, and which of them are stopped without a graceful shutdown.
  *
- * <p>Of single masternodes ({@code spec.hibernate}) whoever is of no use to the chain may at any time, also when a rollout
- * waits for it. A live one may while no rollout takes any, and while the quorum can spare it. Who sleeps goes on to, whatever
- * becomes of the others.
+ * <p>A masternode in {@code spec.hibernate} that does not contribute to the quorum may hibernate at any time, even
+ * while a rollout waits for it. A live voter may only while no rollout is in progress and the quorum can tolerate
+ * losing it. A hibernated masternode stays hibernated, regardless of the others.
  */
 final class Bedtime {
     private Bedtime() {}
 
     /**
-     * Nobody waits for another where all of a chain go to sleep. Where others have masternodes too, the chain goes on, and
-     * they leave it one by one.
+     * Stops all masternodes immediately if the network hibernates and has all voters of its chain. A shared chain
+     * continues, so there they shut down gracefully, one at a time.
      */
     static void end(RolloutPass pass) {
         Network network = pass.network();
@@ -69,7 +69,7 @@ final class Bedtime {
                 .findFirst();
     }
 
-    /** One that the chain does not count is of no use to it. */
+    /** Whether the masternode is a voter that is live, may be live, or is restarting. */
     private static boolean isUseful(Network network, Masternode masternode) {
         return network.isCounted(masternode)
                 && switch (network.standing(masternode)) {

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds a rollout at its canaries, for {@code rollout.soak} and {@code rollout.promotion}. The canaries stay the current wave, so
- * the gates keep judging them, and one that fails for {@code progressDeadline} fails the rollout.
+ * Holds a rollout at its canaries, for {@code rollout.soak} and {@code rollout.promotion}. The canaries stay the
+ * current wave, so the gates keep checking them, and a gate that fails for {@code progressDeadline} fails the rollout.
  */
 final class CanaryHold {
     /** The gates measure from a baseline. An older one would let a canary pass on blocks that it signed long ago. */
@@ -87,7 +87,7 @@ final class CanaryHold {
                 && pass.stable().filter(stable -> !goesBack(pass, stable)).isPresent();
     }
 
-    /** Whether the spec asks for what runs already, or for an image that ran before that. */
+    /** Whether the spec asks for the stable revision, or for an image that ran before it. */
     private static boolean goesBack(RolloutPass pass, Revision stable) {
         Revision desired = pass.input().desired();
         List<String> images =
@@ -131,7 +131,7 @@ final class CanaryHold {
                 since.plus(pass.input().spec().rollout().soak().duration()), since, null);
     }
 
-    /** With long block intervals the gates ask for heartbeats only, and pass on a halted chain. */
+    /** With long block intervals the gates check only heartbeats, and would pass on a halted chain. */
     private static Transition waitForChain(RolloutPass pass) {
         String problem = "blocks: the chain has halted during the hold";
         Patience.begin(pass);
@@ -153,7 +153,7 @@ final class CanaryHold {
                         pass.change(next -> next.hold(withSoak(pass, hold.since().plus(paused)))));
     }
 
-    /** An annotation that was removed or changed is no longer the one from before the rollout. */
+    /** Clears the stale promotion once the annotation from before the rollout has been removed or changed. */
     static void forgetStalePromotion(RolloutPass pass) {
         String stale = pass.current().stalePromotion();
         if (stale != null && !stale.equals(pass.input().annotations().get(Promotions.ANNOTATION))) {

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a network would do to become what a spec asks for, if every step goes well.
+ * Lists the changes that would bring a network to its spec if every step succeeds.
  *
- * @param from image that it runs with every gate passed; none before the first start
- * @param image image that it goes to
- * @param strategy how the waves go; AllAtOnce also where there are no blocks to protect
- * @param made masternodes that do not exist yet
- * @param started those that are down and come up
- * @param restarted those that run and are replaced
- * @param removed those that leave and are stopped for good
- * @param stopped those that run and are put to sleep
- * @param waves in order, before any masternode joins or leaves
- * @param steps who joins and leaves, one step after the other
- * @param estimate how long all of it takes; none where nothing is to do
- * @param held what a person has to do before all of it can happen, in words
- * @param permanent what cannot be taken back, in words
+ * @param from the stable image, which passed every gate; empty before the first start
+ * @param image the target image
+ * @param strategy the rollout strategy; also AllAtOnce if the chain produces no blocks
+ * @param made masternodes that are created
+ * @param started masternodes that are down and are started
+ * @param restarted running masternodes that are replaced
+ * @param removed masternodes that leave and are stopped permanently
+ * @param stopped running masternodes that are hibernated
+ * @param waves the waves in order; they run before any masternode joins or leaves
+ * @param steps the scaling steps in order
+ * @param estimate the total duration; empty if there is nothing to do
+ * @param held messages about what blocks the change, usually until a user acts
+ * @param permanent messages about the effects that cannot be undone
  */
 public record ChangePlan(
         Optional<String> from,
@@ -51,9 +51,9 @@ public record ChangePlan(
     }
 
     /**
-     * Masternodes that go together.
+     * The masternodes that restart together.
      *
-     * @param spare how many live masternodes the quorum can spare when it begins
+     * @param spare how many live voters the quorum can tolerate losing when the wave begins
      */
     public record Wave(List<String> masternodes, int spare) {
         public Wave {
@@ -62,21 +62,21 @@ public record ChangePlan(
     }
 
     /**
-     * A masternode that joins, leaves or is removed.
+     * A scaling step, in which a masternode joins, leaves or is removed.
      *
-     * @param members how many the chain counts afterwards
-     * @param spare how many of them the quorum can spare then
+     * @param members the number of voters afterwards
+     * @param spare how many of them the quorum can tolerate losing
      */
     public record Step(String masternode, ScalingStep step, int members, int spare) {}
 
     /**
-     * About how long it takes.
+     * The estimated duration of a change.
      *
-     * @param measured whether the last rollout of the network tells it, and not only the waits of the gates
+     * @param measured whether it is based on the last completed rollout rather than on the gate settings
      */
     public record Estimate(Duration time, boolean measured) {}
 
-    /** Whether something is to be done, now or once a person has cleared the way. */
+    /** Whether any change is pending, including a blocked one. */
     public boolean hasChanges() {
         return !(waves.isEmpty()
                 && steps.isEmpty()
@@ -85,7 +85,7 @@ public record ChangePlan(
                 && held.isEmpty());
     }
 
-    /** As the status of a paused network tells it. */
+    /** Converts the plan to {@code status.pending} of a paused network. */
     PendingChange pending() {
         return new PendingChange(
                 made,

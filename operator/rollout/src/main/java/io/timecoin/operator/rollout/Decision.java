@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What follows from one look at a network. The platform first stores the status, on condition that nobody stored another
- * since it read the previous one; only if that succeeded does it tell the events and carry out the actions. Otherwise it
- * drops them and looks again.
+ * Holds the result of one reconcile. The platform first stores the status, with an optimistic lock on the previous one.
+ * Only if that succeeds does it emit the events and perform the actions; otherwise it drops them and reconciles again.
  *
- * @param actions in the order in which to do them
+ * @param actions the actions, in execution order
  * @param status the whole status, conditions included; equal to the previous one if nothing changed
- * @param recheckAfter look again no later than this; zero for at once
- * @param gates what the gates said, if they were asked
+ * @param recheckAfter the longest delay before the next reconcile; zero to requeue immediately
+ * @param gates the gate results, if the gates were evaluated
  */
 public record Decision(
         List<Action> actions,
@@ -29,7 +28,7 @@ public record Decision(
         events = List.copyOf(events);
     }
 
-    /** Whether there is nothing to do and nothing to tell. */
+    /** Whether the decision has neither actions nor events. */
     public boolean isQuiet() {
         return actions.isEmpty() && events.isEmpty();
     }

@@ -11,13 +11,13 @@ import io.timecoin.operator.rollout.pass.Transition;
 import java.util.List;
 
 /**
- * What follows when a rollout fails (rollouts.md, When it fails):
+ * Handles a failed rollout (rollouts.md, When it fails).
  *
  * <ol>
- *   <li>Its revision is not tried again.
- *   <li>A rollback that failed, and a first rollout, which has nothing to go back to, stop.
- *   <li>{@code onFailure: Pause}, and a deadline at which nothing was known to be wrong: stop where it is.
- *   <li>Otherwise those that left the stable revision return to it, all at once if blocks have stopped.
+ *   <li>Its revision is not retried.
+ *   <li>A failed rollback stops, and so does a first rollout, which has nothing to roll back to.
+ *   <li>The rollout pauses with {@code onFailure: Pause}, or if it timed out without a known fault.
+ *   <li>Otherwise the upgraded masternodes roll back to the stable revision, all at once if the chain has halted.
  * </ol>
  */
 final class Failure {

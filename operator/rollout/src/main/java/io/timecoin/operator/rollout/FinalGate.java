@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The gates over the whole network, when nobody is left to upgrade or to take back:
+ * Evaluates the gates over the whole network after the last wave of a rollout or rollback.
  *
  * <ol>
- *   <li>Someone has lost the revision meanwhile: back to the waves.
- *   <li>Judge all but the excused. Failed: as for a wave.
- *   <li>Passed, but an excused masternode is not back: wait for it without a deadline; only the end is held up.
- *   <li>Passed: the revision is the stable one, or the network is back at it.
+ *   <li>If a masternode no longer has the target revision, the waves resume.
+ *   <li>All masternodes except the excused ones are checked. A failure is handled as in a wave.
+ *   <li>If the gates pass but an excused masternode is still down, completion waits for it without a deadline.
+ *   <li>Otherwise the rollout or rollback succeeds.
  * </ol>
  */
 final class FinalGate {
@@ -49,7 +49,7 @@ final class FinalGate {
         return pass.waitFor("gates of the whole network");
     }
 
-    /** Those whom the final gate judges. */
+    /** Returns the names of the masternodes that the final gate checks. */
     static NavigableSet<String> judged(RolloutPass pass) {
         NavigableSet<String> judged = new TreeSet<>();
         pass.network().masternodes().stream().map(Masternode::name).forEach(judged::add);
@@ -58,7 +58,6 @@ final class FinalGate {
         return judged;
     }
 
-    /** Nobody waits for those that people have put to sleep. */
     static void leaveOutSleepers(RolloutPass pass, Set<String> names) {
         pass.network().masternodes(Masternode::asleep).stream()
                 .map(Masternode::name)
@@ -88,7 +87,7 @@ final class FinalGate {
         return pass.waitFor("masternodes down: " + missing.get(), WaitReason.MASTERNODES_DOWN);
     }
 
-    /** What is wrong with the first excused masternode that is not back. */
+    /** Returns the first problem of the excused masternodes; empty once all are back. */
     private static Optional<String> missing(RolloutPass pass) {
         TreeSet<String> excused = new TreeSet<>(pass.current().excused());
         leaveOutSleepers(pass, excused);

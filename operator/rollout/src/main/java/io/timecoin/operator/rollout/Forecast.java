@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tells what {@link Rollout} would do, by the same rules, and does nothing. */
+/** Predicts what {@link Rollout} would do, using the same rules, without side effects. */
 public final class Forecast {
-    /** From the end of a node to the first answer of the next one, on a usual machine. */
+    /** The time from a node's exit to the first response of its replacement, on a typical host. */
     private static final Duration RESTART = Duration.ofSeconds(3);
 
     private final RolloutPass pass;
@@ -49,9 +49,9 @@ public final class Forecast {
     }
 
     /**
-     * The plan for a network that is to become like this. The parameters are those of {@link Rollout#decide}.
+     * Plans the changes that bring a network to the desired state. The parameters are those of {@link Rollout#decide}.
      *
-     * @param resumes whether the network is down, and comes up as it was before anything else happens
+     * @param resumes whether the network is stopped, and first starts unchanged
      */
     public static ChangePlan of(
             TimeNetwork desired,
@@ -67,7 +67,7 @@ public final class Forecast {
         return pass.input().isAsleep() ? asleep() : awake();
     }
 
-    /** Whoever runs stops; all else waits until the network is woken. */
+    /** Plans a hibernation: running masternodes stop, and all other changes wait until the network resumes. */
     private ChangePlan asleep() {
         boolean isIdle = prospect.waves().isEmpty() && scaling.isEmpty();
         return new ChangePlan(
@@ -128,7 +128,7 @@ public final class Forecast {
                 permanent());
     }
 
-    /** Those that sleep, and are to no more. */
+    /** Returns the hibernated masternodes that are about to resume. */
     private Stream<Masternode> woken() {
         return pass
                 .network()
@@ -145,7 +145,7 @@ public final class Forecast {
         return masternodes.map(Masternode::name).toList();
     }
 
-    /** Only of the first wave it is known who is down; those after it begin when everyone is back. */
+    /** Only the first wave accounts for masternodes that are down; later waves assume that all are back. */
     private List<ChangePlan.Wave> waves() {
         Quorum quorum = pass.network().quorum();
         int now = resumes ? quorum.spare() : Math.max(0, pass.network().live() - quorum.votes());
@@ -186,7 +186,7 @@ public final class Forecast {
                 && CanaryHold.applies(pass, prospect.strategy());
     }
 
-    /** What a wave took in the last rollout that went well, its part of the final gate included. */
+    /** Returns the mean wave duration of the last completed rollout, including a share of its final gate. */
     private Optional<Duration> lastWave() {
         return pass.history().stream()
                 .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE && ended.waves() > 0)
@@ -197,7 +197,7 @@ public final class Forecast {
                 .filter(Duration::isPositive);
     }
 
-    /** The final gate runs during the last wave, and adds only what it asks for beyond that. */
+    /** Estimates from the gate settings. The final gate overlaps the last wave and adds only its excess. */
     private Duration usual(int waves) {
         TimeNetworkSpec spec = pass.input().spec();
         return Gates.usualWait(spec, false)
@@ -206,7 +206,7 @@ public final class Forecast {
                 .plus(Gates.usualWait(spec, true).minus(Gates.usualWait(spec, false)));
     }
 
-    /** A masternode counts, or counts no more, with the second block at the latest. */
+    /** A registration or deregistration takes effect within two blocks. */
     private Duration usual(ScalingStep step) {
         Duration blocks = pass.input().blockInterval().multipliedBy(2);
         return switch (step) {

@@ -15,8 +15,8 @@ import java.util.EnumSet;
 import java.util.Optional;
 
 /**
- * The upgrade of a chain that halted because voters outside the rollout are gone. No image can bring blocks back, so the
- * gates that need them say nothing about this one:
+ * Handles the upgrade of a chain that halted because voters outside the rollout are gone. No image can restore block
+ * production, so the gates that need blocks cannot validate this one.
  *
  * <ol>
  *   <li>Once the masternodes run the new revision, the rollout waits for a quorum without a deadline.
@@ -27,7 +27,7 @@ final class HaltedUpgrade {
 
     private HaltedUpgrade() {}
 
-    /** What the rollout does in place of its gates; empty if they decide as usual. */
+    /** Returns the transition that overrides the gates; empty if they decide as usual. */
     static Optional<Transition> look(RolloutPass pass) {
         if (pass.isRollback()
                 || pass.stable().isEmpty()
@@ -52,7 +52,7 @@ final class HaltedUpgrade {
                 .isPassed();
     }
 
-    /** The spec accepts a recovery that is still to come, or the chain follows rules that the old image lacks. */
+    /** Whether the spec accepts a pending recovery, or the chain follows a rule set that the old image lacks. */
     private static boolean isRecovered(RolloutPass pass) {
         return pass.input().spec().acceptedRecoveries().stream()
                         .anyMatch(id ->

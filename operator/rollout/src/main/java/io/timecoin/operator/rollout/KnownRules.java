@@ -36,7 +36,7 @@ public final class KnownRules {
                                 .formatted(image, known, inForce));
     }
 
-    /** Completes the records of the revisions that masternodes run now. */
+    /** Adds the newest known rule set to the history records of the running revisions. */
     static void note(RolloutPass pass) {
         pass.amendHistory(past -> past.rules() == null ? noted(past, pass.network()) : past);
     }

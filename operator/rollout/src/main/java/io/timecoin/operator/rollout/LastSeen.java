@@ -36,8 +36,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A network as its status shows it, for a {@link Forecast} where nobody reaches the masternodes themselves. Who is ready
- * counts as connected with all others; zones are not known.
+ * Reconstructs an observation from the stored status, for a {@link Forecast} by a client that cannot reach the
+ * masternodes. It assumes that each ready masternode is connected to all others. Zones are unknown.
  */
 public final class LastSeen {
     private final TimeNetworkSpec known;
@@ -55,7 +55,7 @@ public final class LastSeen {
                 Optional.ofNullable(network.getStatus())
                         .orElseGet(() -> TimeNetworkStatus.builder().build());
         this.now = now;
-        // A large network lists only those with something wrong: the others run what is wanted.
+        // A large network lists only members with a problem; the rest run the spec's revision.
         status.members().forEach(member -> members.put(member.pod(), member));
         known.masternodes().forEach(this::addFine);
         this.seats =
@@ -67,10 +67,10 @@ public final class LastSeen {
     }
 
     /**
-     * The masternodes that there are and those that are wanted.
+     * Returns the existing and the desired masternodes.
      *
-     * @param network as it is, with its status
-     * @param wanted as it shall be
+     * @param network the current resource, with its status
+     * @param wanted the desired resource
      */
     public static Observed of(TimeNetwork network, TimeNetwork wanted, Instant now) {
         return new LastSeen(network, wanted, now).observed();
@@ -93,7 +93,7 @@ public final class LastSeen {
         return new Seats(true, 0, 0, List.of(), standbys, List.of());
     }
 
-    /** How many ready masternodes are still to be named. */
+    /** Returns how many ready masternodes are still missing from the members. */
     private long unlisted() {
         int ready =
                 Optional.ofNullable(status.masternodes()).map(MasternodeCounts::ready).orElse(0);
@@ -108,7 +108,7 @@ public final class LastSeen {
         return Optional.ofNullable(status.chain()).map(ChainStatus::members).orElse(0);
     }
 
-    /** The network's own masternodes that the chain counts, where the status lists the whole chain; otherwise all with a tier. */
+    /** Returns the own voters. If the status lists only part of the chain, assumes all non-standbys with a tier. */
     private Stream<MemberStatus> counted() {
         boolean isListed = !ofChain().isEmpty() && ofChain().size() == chainSize();
         return members.values().stream()
@@ -121,7 +121,7 @@ public final class LastSeen {
                                                 one.here() && member.pod().equals(one.name())));
     }
 
-    /** The masternodes of other owners. A large chain lists only those with something wrong: the others are live. */
+    /** Returns the voters of other owners. A large chain lists only those with a problem; the rest are live. */
     private List<ChainMemberStatus> others() {
         List<ChainMemberStatus> listed = ofChain().stream().filter(one -> !one.here()).toList();
         Stream<ChainMemberStatus> fine =
@@ -208,7 +208,7 @@ public final class LastSeen {
                 false);
     }
 
-    /** What a masternode is stamped with that sleeps, and so runs nothing. */
+    /** Returns the revision assigned to a hibernated masternode, which has no running instance to report one. */
     private Optional<String> keptAsleep(MemberStatus member) {
         return Optional.ofNullable(status.stable())
                 .filter(_ ->
@@ -224,7 +224,7 @@ public final class LastSeen {
         return Optional.ofNullable(member.nodeId()).orElse(member.pod());
     }
 
-    /** Once a rollout is complete, everyone runs as its revision would, whatever the Pod is stamped with. */
+    /** Returns a pool's equivalent revisions. After a completed rollout these include the one that the Pod runs. */
     private Set<String> alike(String pool, Optional<String> runs) {
         String before = Revision.of(known).id();
         boolean complete =
@@ -242,7 +242,7 @@ public final class LastSeen {
         return alike;
     }
 
-    /** A status is not written with every block: unless it says that none come, the last is of now. */
+    /** The status is not written for every block, so this assumes a current head unless blocks have stopped. */
     private Optional<Instant> lastBlock() {
         boolean stopped =
                 status.conditions().stream()
@@ -252,7 +252,7 @@ public final class LastSeen {
         return stopped ? Optional.empty() : Optional.of(now);
     }
 
-    /** What a masternode would answer that is as the status says. */
+    /** Synthesizes the {@code /status} response of a member. */
     private NodeStatus answer(MemberStatus member) {
         long height = Optional.ofNullable(status.chain()).map(ChainStatus::height).orElse(0L);
         List<NodeStatus.MemberActivity> voters =

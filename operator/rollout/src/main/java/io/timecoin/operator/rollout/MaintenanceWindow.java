@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * When masternodes may be replaced ({@code rollout.window}). It holds up whatever takes a live masternode: neither one that is
- * down, nor a rollback, nor a network whose blocks have stopped, or that has never run.
+ * Restricts the replacement of live masternodes to {@code rollout.window}. The window does not apply to masternodes
+ * that are down, to a rollback, to a halted chain, or to the first start.
  */
 final class MaintenanceWindow {
     private static final DateTimeFormatter FORM =
             DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm VV", Locale.ENGLISH);
 
-    /** A weekly window opens at least once within them. */
+    /** The days to search; a weekly window opens at least once within them. */
     private static final int DAYS_AHEAD = 9;
 
     private final WindowSpec spec;
@@ -33,9 +33,9 @@ final class MaintenanceWindow {
     }
 
     /**
-     * When the next wave may begin, if it has to wait for that; for people.
+     * Returns the formatted time at which the next wave may begin; empty if it need not wait.
      *
-     * @param target id of the revision that it goes to
+     * @param target the ID of the target revision
      */
     static Optional<String> opening(RolloutPass pass, String target) {
         return Optional.ofNullable(pass.input().spec().rollout().window())
@@ -52,7 +52,7 @@ final class MaintenanceWindow {
                 .isEmpty();
     }
 
-    /** When it opens next; nothing while it is open. */
+    /** Returns when the window next opens; empty while it is open. */
     private Optional<ZonedDateTime> opening(Instant now) {
         LocalDate today = now.atZone(zone).toLocalDate();
         boolean isOpen =
@@ -67,7 +67,7 @@ final class MaintenanceWindow {
                 : openings(today).filter(opens -> opens.toInstant().isAfter(now)).findFirst();
     }
 
-    /** From a day on; where summer time leaves the hour out, an hour later. */
+    /** Returns the opening times from a date on. A start in a daylight saving gap moves an hour later. */
     private Stream<ZonedDateTime> openings(LocalDate from) {
         return from.datesUntil(from.plusDays(DAYS_AHEAD))
                 .filter(this::isItsDay)

@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** When to look at a network again: with the next sample, or sooner if something that a wave waits for falls due. */
+/** Chooses the delay before the next reconcile: one gate interval, or less if a wave can progress sooner. */
 final class NextLook {
-    /** Looks in one gate interval while a wave waits for a block that is being decided. */
+    /** Polls per gate interval while a wave waits for a block that is being decided. */
     private static final int LOOKS_FOR_BLOCK = 5;
 
-    /** The same while it waits for a restart: the gates count from the first look that finds the masternodes ready. */
+    /** Polls per gate interval during a restart. The gates measure from the first poll that finds the wave ready. */
     private static final int LOOKS_FOR_RESTART = 2;
 
     private NextLook() {}
 
-    /** At most one gate interval. */
+    /** Returns the delay, which is at most one gate interval. */
     static Duration after(RolloutPass pass) {
         Duration interval = pass.input().spec().rollout().gates().interval().duration();
         return untilDue(pass, interval)
@@ -45,13 +45,13 @@ final class NextLook {
                 .map(_ -> interval.dividedBy(LOOKS_FOR_RESTART));
     }
 
-    /** Whether a wave holds a restart back until the next block. */
+    /** Whether a wave delays a restart until the next block. */
     private static boolean waitsForBlock(RolloutPass pass) {
         return wave(pass).anyMatch(one -> !one.isAssigned(pass.target().id()))
                 && Budget.isBlockDue(pass);
     }
 
-    /** Until the baseline and the youngest connection of the wave are as old as the stability gate wants. */
+    /** Returns the time until the baseline and the wave's newest connection are old enough for the stability gate. */
     private static Duration untilStable(RolloutPass pass, GateBaseline baseline) {
         Duration undisturbed =
                 wave(pass)

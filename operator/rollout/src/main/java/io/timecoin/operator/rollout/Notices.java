@@ -18,9 +18,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells what changed by itself between two statuses, once each. */
+/** Emits one event for each change between two statuses that no rollout step reports, such as a lost quorum. */
 final class Notices {
-    /** Told when a condition first gives this reason. */
+    /** Events that are emitted when a condition first has the same reason. */
     private static final List<EventReason> OF_CONDITIONS =
             List.of(
                     EventReason.MEMBERS_SILENT,

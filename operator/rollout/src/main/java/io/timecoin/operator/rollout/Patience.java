@@ -19,19 +19,19 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** How long a rollout waits for its gates, its masternodes and the quorum before it has failed. */
+/** Decides how long a rollout may wait for its gates, its masternodes and the quorum before it fails. */
 final class Patience {
-    /** Longer than any restart of a wave that goes well (rollouts.md, When it fails). */
+    /** Longer than the restart of any healthy wave (rollouts.md, When it fails). */
     private static final Duration QUORUM_LOST_LIMIT = Duration.ofSeconds(60);
 
-    /** Time that the final gate has beyond what it takes on a healthy network (rollouts.md). */
+    /** The time that the final gate gets beyond its duration on a healthy network (rollouts.md). */
     static final Duration FINAL_MARGIN = Duration.ofMinutes(5);
 
     private Patience() {}
 
     /**
-     * Whether a rollout that promised to keep quorum has lost it for too long. It has not where masternodes of others are
-     * missing.
+     * Whether a rollout that must keep the quorum has lacked it for too long. A loss that is caused by the voters of
+     * other owners does not count.
      */
     static boolean hasLostQuorum(RolloutPass pass) {
         return !pass.isRollback()
@@ -60,7 +60,7 @@ final class Patience {
                 pass.now());
     }
 
-    /** The gates do not hold yet: wait, or give up. */
+    /** Handles gates that have not passed yet: waits, or fails on a permanent failure or an expired deadline. */
     static Transition waitOrFail(RolloutPass pass, Trial trial, GateReport report) {
         RolloutStatus rollout = pass.current();
         Optional<String> forGood = report.failedForGood();
@@ -81,7 +81,7 @@ final class Patience {
             postpone(pass, blocksDeadline(pass, trial));
         }
         if (isOver(pass)) {
-            // Blocks that still have time are not why it fails.
+            // Do not blame the blocks gate before its own deadline.
             GateReport overdue =
                     pass.now().isBefore(blocksDeadline(pass, trial))
                             ? report.without(GateName.BLOCKS)
@@ -94,8 +94,8 @@ final class Patience {
     }
 
     /**
-     * The deadline of the blocks gate counts from when its blocks are possible: their intervals after the genesis, or after
-     * the judged masternodes started. Restarts after a crash do not count, or they could postpone it for ever.
+     * Returns the deadline of the blocks gate, which starts when its blocks can exist: their intervals after the
+     * genesis, or after the checked masternodes started. Crash restarts are ignored, or they could postpone it forever.
      */
     private static Instant blocksDeadline(RolloutPass pass, Trial trial) {
         Network network = pass.network();
@@ -121,7 +121,7 @@ final class Patience {
         }
     }
 
-    /** A chain that was joined may be long: its first blocks take all the time that they need. */
+    /** Whether a network is in the initial sync of a joined chain, which may be long and has no deadline. */
     private static boolean isCatchingUp(RolloutPass pass, GateReport report) {
         return pass.input().spec().chain().join() != null
                 && pass.stable().isEmpty()
@@ -137,7 +137,6 @@ final class Patience {
         }
     }
 
-    /** Whether the deadline is gone. */
     static boolean isOver(RolloutPass pass) {
         Instant deadline = pass.current().deadlineAt();
         return deadline != null && pass.now().isAfter(deadline);

@@ -6,7 +6,10 @@ import io.timecoin.operator.rollout.pass.Transition;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Under {@code rollout.paused}, and while the network sleeps: nothing is replaced, deadlines stand still, status shows the plan. */
+/**
+ * Suspends a rollout under {@code rollout.paused}, during hibernation, and before its maintenance window opens. No
+ * masternode is replaced, deadlines are suspended, and the status shows the plan.
+ */
 final class PausedRollout {
     private PausedRollout() {}
 
@@ -16,7 +19,7 @@ final class PausedRollout {
                 : hold(pass, "spec.rollout.paused to become false", false);
     }
 
-    /** Nobody is there who could be told of a rollout that is complete. */
+    /** Suspends the rollout during hibernation. A completed one is not finalized, because no node is running. */
     static Transition sleep(RolloutPass pass) {
         return hold(pass, "the network to resume", pass.stable().isPresent());
     }
@@ -32,7 +35,7 @@ final class PausedRollout {
         return pass.waitFor(what);
     }
 
-    /** Goes on: what time the hold took is added to every deadline. */
+    /** Resumes the rollout, and extends every deadline by the duration of the pause. */
     static void release(RolloutPass pass) {
         RolloutStatus rollout = pass.current();
         Instant since = rollout.pausedAt();

@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The waves that are still to come if each goes well; none where nothing is to be replaced.
+ * Lists the remaining waves, assuming that each succeeds; none if no masternode needs replacing.
  *
- * @param strategy the one that they follow
+ * @param strategy the strategy that the waves follow
  */
 record Prospect(RolloutStrategy strategy, List<List<String>> waves) {
     /**
-     * What the next passes would do.
+     * Predicts the waves of the next reconciles.
      *
-     * @param resumes whether the network is down, and comes up as it was before anything is replaced
+     * @param resumes whether the network is stopped, and first starts unchanged
      */
     static Prospect of(RolloutPass pass, boolean resumes) {
         String desired = pass.input().desired().id();
@@ -45,7 +45,7 @@ record Prospect(RolloutStrategy strategy, List<List<String>> waves) {
                 : Planner.plan(pass.network(), target, limits);
     }
 
-    /** The wave that is named already, then the others. */
+    /** Returns the current wave, followed by the planned ones. */
     private static List<List<String>> remaining(List<String> named, List<List<String>> planned) {
         List<List<String>> waves = new ArrayList<>(List.of(named));
         planned.stream()

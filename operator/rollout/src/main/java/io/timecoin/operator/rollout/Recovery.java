@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Ends a first start or a rollback that failed, once the network has become healthy after all. Nothing is restarted for it.
- * An upgrade that was paused or rolled back is left to a person.
+ * Completes a failed first start or rollback once the network has become healthy, without restarting anything. An
+ * upgrade that was paused or rolled back needs manual action.
  */
 final class Recovery {
 
     private Recovery() {}
 
-    /** The successful end of the failed rollout, if every gate holds for the whole network now. */
+    /** Returns a successful end for the failed rollout if every gate now passes for the whole network. */
     static Optional<Transition> of(RolloutPass pass) {
         return pass.standing()
                 .filter(rollout -> rollout.step() == RolloutStep.FAILED || pass.stable().isEmpty())

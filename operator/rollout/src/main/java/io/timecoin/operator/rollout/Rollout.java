@@ -16,41 +16,39 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state machine of rollouts: from what is wanted, what was seen and what was stored to the next step.
+ * Runs the rollout state machine: derives the next step from the spec, the observed network and the stored status.
  *
  * <table>
- * <caption>States (the step in status), and what leads out of them</caption>
- * <tr><td>none<td>the spec asks for something new: upgrading
- * <tr><td>upgrading<td>nobody left to go: final gate; a gate fails, or quorum is lost: rolling back, paused or failed
- * <tr><td>final gate<td>every gate holds: complete; someone lost the revision: upgrading; failed: as while upgrading
- * <tr><td>rolling back<td>everyone is back: final gate of the rollback; a gate fails: failed
- * <tr><td>final gate of the rollback<td>every gate holds: rolled back; failed: failed
- * <tr><td>failed<td>every gate holds after all: complete or rolled back ({@link Recovery})
+ * <caption>States (the step in the status) and their transitions</caption>
+ * <tr><td>none<td>the spec changes: upgrading
+ * <tr><td>upgrading<td>no wave is left: final gate; a gate fails or the quorum is lost: rolling back, paused or failed
+ * <tr><td>final gate<td>all gates pass: complete; a masternode lost the revision: upgrading; failure: as for upgrading
+ * <tr><td>rolling back<td>no wave is left: final gate of the rollback; a gate fails: failed
+ * <tr><td>final gate of the rollback<td>all gates pass: rolled back; failure: failed
+ * <tr><td>failed<td>all gates pass later: complete or rolled back ({@link Recovery})
  * <tr><td>upgrading a halted chain<td>a quorum returns: the gates decide; a recovery: complete ({@link HaltedUpgrade})
- * <tr><td>any of these<td>the spec asks for something else: upgrading, from what runs now
+ * <tr><td>any of these<td>the spec changes again: upgrading, from the running revisions
  * </table>
  *
- * While {@code rollout.paused} is set, or the network sleeps ({@link Hibernation}), it stands still
- * ({@link PausedRollout}). While nothing is in progress,
- * masternodes join and leave ({@link Scaling}).
+ * <p>A rollout is suspended ({@link PausedRollout}) under {@code rollout.paused} and during {@link Hibernation}.
+ * Masternodes join and leave ({@link Scaling}) only between rollouts.
  *
- * <p>It guarantees: a masternode is assigned a revision only if the stored status named it in the wave; while the
- * network is live, no live masternode is taken that the quorum cannot spare; killed between any two steps, another
- * process goes on from the stored status. It assumes that the platform stores the status before it acts, on condition
- * that nobody else stored one ({@link Decision}).
+ * <p>Guarantees: a masternode is assigned a revision only if the stored status lists it in the wave; while the chain is
+ * live, no voter that the quorum needs is restarted; after a crash between any two steps, another process continues
+ * from the stored status. The platform must store the status, with an optimistic lock, before it acts ({@link
+ * Decision}).
  */
 public final class Rollout {
 
     private Rollout() {}
 
     /**
-     * Decides the next step, and nothing more than one: call it again after each.
+     * Decides one step. The platform calls it again after each step.
      *
-     * @param desired the network as people want it; its status is not looked at
-     * @param observed all masternodes of the network, those included that do not exist yet (without revision and
-     *     instance)
-     * @param previous the status as stored; an empty one for a new network
-     * @param now the platform's clock
+     * @param desired the desired network; its status is ignored
+     * @param observed all masternodes of the network, including those that do not exist yet (no revision or instance)
+     * @param previous the stored status; an empty one for a new network
+     * @param now the platform's current time
      */
     public static Decision decide(
             TimeNetwork desired, Observed observed, TimeNetworkStatus previous, Instant now) {
@@ -130,7 +128,7 @@ public final class Rollout {
         return pass.current().missedSlots() + pass.input().newlyMissedSlots();
     }
 
-    /** At once after a new intent, which the next pass acts on; else as {@link NextLook} says. */
+    /** Returns zero after a new wave or scaling step, so that it is acted on; otherwise see {@link NextLook}. */
     private static Duration recheckAfter(
             RolloutPass pass, TimeNetworkStatus previous, TimeNetworkStatus next) {
         List<String> named = named(next);
@@ -141,7 +139,7 @@ public final class Rollout {
                 : NextLook.after(pass);
     }
 
-    /** Those whom a wave names; nobody once the rollout has ended. */
+    /** Returns the masternodes of the current wave; none once the rollout has ended. */
     private static List<String> named(TimeNetworkStatus status) {
         return Optional.ofNullable(status.rollout())
                 .map(RolloutStatus::upgrading)

@@ -16,9 +16,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** How a rollout ends, and what is still to be done after that. */
+/** Ends a rollout, records it in the history, and finalizes the upgrade on the nodes. */
 final class RolloutEnd {
-    /** How long the nodes are told that a rollout is complete: no answer shows whether the last one heard it. */
+    /** How long {@code POST /finalize} is repeated, because no response confirms that every node received it. */
     private static final Duration FINALIZE_FOR = Duration.ofSeconds(10);
 
     private RolloutEnd() {}
@@ -67,10 +67,7 @@ final class RolloutEnd {
         return new Transition.Wait();
     }
 
-    /**
-     * Nothing is in progress: tell the nodes of a rollout that has just completed; forget a failure that was taken
-     * back.
-     */
+    /** Runs between rollouts: finalizes a just completed one, and clears a failed revision that left the spec. */
     static Transition settle(RolloutPass pass) {
         String desired = pass.input().desired().id();
         if (pass.failedRevision().filter(failed -> !failed.equals(desired)).isPresent()) {

@@ -23,17 +23,17 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * How a rollout begins:
+ * Starts a rollout and chooses its strategy.
  *
  * <ol>
- *   <li>An image that is known not to follow the rules in force fails before any masternode restarts.
- *   <li>Whoever is down while the network is live is excused: the gates judge the others.
- *   <li>The strategy is decided once it is sure whether blocks come. Where they do not, all go at once and nobody is
- *       excused; so it is at the first start of a network.
+ *   <li>An image that is known not to support the active rule set fails before any masternode restarts.
+ *   <li>Masternodes that are down while the chain is live are excused: the gates check only the others.
+ *   <li>The strategy is chosen once the chain's liveness is certain. On a halted chain and at the first start, all
+ *       masternodes restart at once and none is excused.
  * </ol>
  */
 final class RolloutStart {
-    /** The setting with which a node forgets old blocks. */
+    /** The setting that makes a node prune old blocks. */
     private static final String KEEP_BLOCKS = Setting.KEEP_BLOCKS.variable();
 
     private RolloutStart() {}
@@ -42,7 +42,7 @@ final class RolloutStart {
         return begin(pass, _ -> true);
     }
 
-    /** Leaves the rollout in progress where it is, for a new one. Who was live when that began is judged again. */
+    /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */
     static Transition supersede(RolloutPass pass) {
         RolloutStatus old = pass.current();
         String failure = old.failure() == null ? "the spec changed" : old.failure();
@@ -84,7 +84,7 @@ final class RolloutStart {
         return standing == Standing.DOWN || standing == Standing.IMPAIRED;
     }
 
-    /** Decides the strategy; without one the rollout waits. */
+    /** Chooses the strategy, or waits while the chain's liveness is in doubt. */
     static Transition decideStrategy(RolloutPass pass) {
         boolean needsNoBlocks = needsNoBlocks(pass);
         if (!needsNoBlocks && pass.input().chain().liveness() == ChainLiveness.DOUBTFUL) {
@@ -105,7 +105,7 @@ final class RolloutStart {
                 : pass.input().spec().rollout().strategy();
     }
 
-    /** Whether there are no blocks that could go on meanwhile. */
+    /** Whether there is no block production to protect. */
     private static boolean needsNoBlocks(RolloutPass pass) {
         return isFirstStart(pass) || pass.input().isHalted();
     }

@@ -24,32 +24,32 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Masternodes that join and leave, as {@code replicas} asks for it (consensus.md, Blocks): one at a time, first those
- * that join, and never during a rollout or while blocks do not come.
+ * Adds and removes masternodes to match {@code replicas} (consensus.md, Blocks): one at a time, additions first, and
+ * never during a rollout or while the chain is halted.
  *
  * <ol>
- *   <li>Joins: it starts as a full node, syncs, is registered, and counts once the chain counts it.
- *   <li>Leaves: it is deregistered once the other voters have a live quorum, and keeps running until they have taken over
- *       its locks ({@link Departures}). Three voters always stay.
+ *   <li>A joining masternode starts as a full node, syncs, and is then registered on the chain.
+ *   <li>A leaving one is deregistered once the other voters have a live quorum, and keeps running until they have taken
+ *       over its locks ({@link Departures}). Three voters always remain.
  * </ol>
  *
- * The status names the masternode before anything is done about it, so that another process goes on from there.
+ * <p>The status records the masternode before any action on it, so that another process can continue.
  */
 final class Scaling {
 
     private Scaling() {}
 
     /**
-     * A step that is still to come.
+     * A pending scaling step.
      *
-     * @param after what there is once it is done
+     * @param after the input once the step is done
      */
     record Expected(Masternode masternode, ScalingStep step, RolloutInput after) {}
 
     /**
-     * The next step.
+     * Performs the next step.
      *
-     * @return the masternode that joins or leaves now
+     * @return the scaling status of the masternode that is joining or leaving, if any
      */
     static Optional<ScalingStatus> next(RolloutPass pass) {
         Optional<ScalingStatus> stored = Optional.ofNullable(pass.input().previous().scaling());
@@ -63,7 +63,7 @@ final class Scaling {
                 .map(chosen -> step(pass, chosen, stored));
     }
 
-    /** All steps that are still to come if each goes well, in order. */
+    /** Returns all pending steps in order, assuming that each succeeds. */
     static List<Expected> expected(RolloutInput input) {
         Optional<ScalingStatus> stored = Optional.ofNullable(input.previous().scaling());
         List<Expected> changes = new ArrayList<>();
@@ -80,7 +80,7 @@ final class Scaling {
         return changes;
     }
 
-    /** What a status says is to be done with the next look. */
+    /** Returns the masternode and step that a status schedules for the next reconcile. */
     static Optional<String> intent(TimeNetworkStatus status) {
         return Optional.ofNullable(status.scaling())
                 .map(scaling -> scaling.masternode() + " " + scaling.step());
@@ -104,7 +104,7 @@ final class Scaling {
                 : Optional.empty();
     }
 
-    /** Tells of a change that the chain has made since the status was stored. */
+    /** Emits an event if the registration or deregistration took effect since the status was stored. */
     private static void tellIfDone(RolloutPass pass, ScalingStatus before) {
         String name = before.masternode();
         boolean counted = isAmong(pass.input().roster().counted(), name);
@@ -139,7 +139,7 @@ final class Scaling {
                 .findFirst();
     }
 
-    /** A change that has begun ends first, unless it is a blocked departure; then come joiners, then leavers. */
+    /** A change in progress finishes first, unless it is a blocked departure; then come additions, then departures. */
     private static Optional<Masternode> choose(RolloutInput input, Optional<ScalingStatus> stored) {
         Roster roster = input.roster();
         List<Masternode> all = new ArrayList<>(roster.gone());

@@ -19,18 +19,18 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Takes the masternodes to the target in waves, forward or back:
+ * Moves the masternodes to the target revision in waves, for a rollout or a rollback.
  *
  * <ol>
- *   <li>No wave: plan the next from what runs now and name it in status. Only a later pass, which finds it stored, acts.
- *       Nobody left: the final gate.
- *   <li>A wave is named: assign the revision to those of it that do not have it, as far as the quorum allows now.
- *   <li>All assigned: judge them. Passed: the next wave is named in the same pass, unless a {@link CanaryHold} begins.
- *   <li>Quorum lost for a minute, a gate failed for good or the deadline gone: the rollout has failed.
- *   <li>A rollback turns to all at once when blocks have stopped.
+ *   <li>Without a wave, it plans the next one and records it in the status. Only a later reconcile, which finds it
+ *       stored, acts on it. If no masternode is left, the final gate follows.
+ *   <li>With a stored wave, it assigns the revision to the wave's masternodes, as far as the quorum allows.
+ *   <li>Once all are assigned, it evaluates the gates. If they pass, the next wave or a {@link CanaryHold} begins.
+ *   <li>The rollout fails on a permanent gate failure, an expired deadline, or a minute without a quorum.
+ *   <li>A rollback switches to all at once when the chain halts.
  * </ol>
  *
- * Interrupted anywhere, it goes on from status and observation; done twice, it does nothing new.
+ * <p>Each step is idempotent, and resumes from the status and the observation after an interruption.
  */
 final class Waves {
     private Waves() {}
@@ -47,7 +47,7 @@ final class Waves {
         return pass.current().upgrading().isEmpty() ? new Transition.NextWave() : goOn(pass);
     }
 
-    /** Names the masternodes that go next. */
+    /** Plans the next wave and records it in the status. */
     static Transition next(RolloutPass pass) {
         List<List<String>> waves = Planner.plan(pass.network(), pass.target().id(), pass.limits());
         if (waves.isEmpty()) {
@@ -125,8 +125,8 @@ final class Waves {
     }
 
     /**
-     * Whether its end is not worth a wait: it is down already, or all of the chain go together. Where others have
-     * masternodes too, the chain goes on without one's own, and they leave it one by one.
+     * Whether to skip the graceful shutdown: the masternode is unresponsive, or all voters of the chain restart
+     * together. A shared chain continues without this network, so there its voters shut down one at a time.
      */
     private static boolean isToStopAtOnce(RolloutPass pass, Masternode masternode) {
         Network network = pass.network();
@@ -147,7 +147,7 @@ final class Waves {
         }
     }
 
-    /** Those that have gone; who waits until the chain can spare it has all the time for that. */
+    /** Evaluates the gates for the restarted masternodes. One that delays its shutdown has no deadline. */
     private static Transition judge(RolloutPass pass) {
         RolloutStatus wave = pass.current();
         List<String> waiting = waiting(pass);
@@ -163,7 +163,7 @@ final class Waves {
             return waitForLeave(pass, waiting);
         }
         Trial ofWave = Patience.trial(pass, judged, false);
-        // The whole network is judged during the last wave, so that the final gate has its samples.
+        // The last wave checks the whole network, so that the final gate can reuse its samples.
         Trial trial =
                 waiting.isEmpty() && isLast(pass)
                         ? ofWave.widenedTo(FinalGate.judged(pass))
@@ -205,7 +205,7 @@ final class Waves {
                         .formatted(Words.count(rollout.missedSlots(), "slot"));
     }
 
-    /** The masternodes of the wave that were told to stop and go on signing. */
+    /** Returns the masternodes of the wave that are delaying their shutdown and still sign. */
     private static List<String> waiting(RolloutPass pass) {
         String target = pass.target().id();
         return pass.current().upgrading().stream()
@@ -224,8 +224,8 @@ final class Waves {
     }
 
     /**
-     * Nobody can go now. If it is an upgraded masternode that takes the budget, the wait has a deadline; the failure of
-     * another is no fault of the revision.
+     * Waits because the disruption budget is used up. The wait has a deadline only if an upgraded masternode is not
+     * live; the failure of another one is not the revision's fault.
      */
     private static Transition waitForBudget(RolloutPass pass) {
         String target = pass.target().id();

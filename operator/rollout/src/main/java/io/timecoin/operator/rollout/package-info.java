@@ -1,4 +1,4 @@
-/** The decision core of rollouts: what to do next with a network of masternodes, from what is wanted and what was seen. */
+/** Makes the platform-independent rollout and scaling decisions, from a network's desired and observed state. */
 @NullMarked
 package io.timecoin.operator.rollout;
 

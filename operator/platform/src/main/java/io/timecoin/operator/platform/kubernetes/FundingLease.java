@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.Lock;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A Lease that is held, and renewed by a thread of its own until it is closed. */
+/** Holds a Lease, and renews it on its own thread until it is closed. */
 public final class FundingLease implements AutoCloseable {
     private final KubernetesClient client;
     private final Lock lock;
@@ -26,7 +26,7 @@ public final class FundingLease implements AutoCloseable {
                 renew();
             }
         } catch (InterruptedException _) {
-            // It was closed.
+            // The Lease was closed.
         }
     }
 
@@ -35,7 +35,7 @@ public final class FundingLease implements AutoCloseable {
             mine().map(record -> record.toBuilder().renewTime(FundingLeases.now()).build())
                     .ifPresent(record -> lock.update(client, record));
         } catch (KubernetesClientException _) {
-            // The next time will do: a Lease lasts for three intervals.
+            // The next renewal retries; a Lease lasts for three intervals.
         }
     }
 
@@ -44,7 +44,7 @@ public final class FundingLease implements AutoCloseable {
                 .filter(record -> lock.identity().equals(record.getHolderIdentity()));
     }
 
-    /** Gives it back, unless another has it by now. */
+    /** Releases the Lease, unless another holder has taken it over. */
     @Override
     public synchronized void close() {
         renewal.interrupt();

@@ -20,18 +20,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The Leases that whoever spends a network's coins holds, the operator and {@code timenet} alike: two who choose coins at one
- * time would choose the same. A Lease of a process that was killed is free once it has not changed for its duration, by the
- * clock of the one who looks: clocks of two machines differ. Safe for use by several threads.
+ * Acquires the Lease that the operator and {@code timenet} hold while spending a network's funds, so that they do not
+ * select the same coins. The Lease of a killed process expires once it has been unchanged for its duration, measured on
+ * the observer's clock because of clock skew. This class is thread-safe.
  */
 public final class FundingLeases {
-    /** So long a process that was killed keeps others away. */
+    /** How long the Lease of a killed process blocks others. */
     private static final Duration DURATION = Duration.ofSeconds(15);
 
     private final Supplier<Duration> clock;
     private final Map<String, Seen> foreign = new ConcurrentHashMap<>();
 
-    /** A Lease that another holds, and since when it looks like that. */
+    /** Another holder's Lease, and when it was first observed with this renewal time. */
     private record Seen(String holder, ZonedDateTime renewed, Duration since) {
         boolean isOf(LeaderElectionRecord record) {
             return holder.equals(record.getHolderIdentity())
@@ -39,7 +39,7 @@ public final class FundingLeases {
         }
     }
 
-    /** Leases that are measured by the clock of this process, which no change of the time moves. */
+    /** Measures expiry on this process's monotonic clock. */
     public FundingLeases() {
         this(() -> Duration.ofNanos(System.nanoTime()));
     }
@@ -49,9 +49,9 @@ public final class FundingLeases {
     }
 
     /**
-     * Takes the Lease of a network, unless another holds it: ask again then, for nothing else tells when it is free.
+     * Tries to acquire a network's Lease. If it is held, the result is empty and the caller must poll.
      *
-     * @param holder who takes it, for people; one process may name itself twice
+     * @param holder a human-readable holder identity; it need not be unique within a process
      */
     public Optional<FundingLease> take(
             KubernetesClient client, TimeNetwork network, String holder) {
@@ -103,7 +103,7 @@ public final class FundingLeases {
         return Instant.now().atZone(ZoneOffset.UTC);
     }
 
-    /** It goes with the network. */
+    /** The owner reference deletes the Lease with the network. */
     private static ObjectMeta metadata(TimeNetwork network) {
         String name = network.getMetadata().getName();
         return new ObjectMetaBuilder()

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Keys of labels and annotations, and the selectors made of them. */
+/** Defines the label and annotation keys, and the selectors built from them. */
 public final class Labels {
     /** Name of the TimeNetwork. */
     public static final String NETWORK = "time-coin.io/network";
@@ -18,7 +18,7 @@ public final class Labels {
     /** The masternode's name within its network, e.g. {@code gold-0}. */
     public static final String MASTERNODE = "time-coin.io/masternode";
 
-    /** Id of the revision that a StatefulSet is stamped with and that a Pod runs. */
+    /** ID of the revision that is assigned to a StatefulSet or that a Pod runs. */
     public static final String REVISION = "time-coin.io/revision";
 
     public static final String TIER = "time-coin.io/tier";
@@ -32,25 +32,25 @@ public final class Labels {
     /** Annotation of a StatefulSet: hash of the first block of the chain that its volume holds. */
     public static final String GENESIS = "time-coin.io/genesis";
 
-    /** Annotation of a StatefulSet: the public key that its masternode has for good, in hexadecimal digits. */
+    /** Annotation of a StatefulSet: the permanent public key of its masternode, in hex. */
     public static final String PUBLIC_KEY = "time-coin.io/public-key";
 
     /** Annotation of a masternode's key Secret: where its key came from. */
     public static final String KEY_SOURCE = "time-coin.io/key-source";
 
     /**
-     * Annotation of a masternode's key Secret: the last transaction by which it joined or left, in hexadecimal digits. It is kept
-     * before it is sent, for a coin that is spent twice may freeze.
+     * Annotation of a masternode's key Secret: its last registration or deregistration transaction, in hex. It is
+     * stored before it is sent, because a double spend may freeze the coin.
      */
     public static final String REGISTRATION = "time-coin.io/registration";
 
-    /** Annotation of a Pod: the {@code rollout.restartAt} that it was made for. */
+    /** Annotation of a Pod: the {@code rollout.restartAt} that it was created for. */
     public static final String RESTART_AT = "time-coin.io/restart-at";
 
-    /** Annotation of a TimeNetwork, and of the Job that follows: what is to be done with the data of a masternode. */
+    /** Annotation of a TimeNetwork and of the resulting Job: the repair to run on a masternode's data. */
     public static final String REPAIR = "time-coin.io/repair";
 
-    /** Annotation of a claim that was made to begin with a backup: {@code true} once it holds it. */
+    /** Annotation of a claim that is restored from a backup: {@code true} once the restore is done. */
     public static final String RESTORED = "time-coin.io/restored";
 
     /** Annotation of a StatefulSet and of its claim: an id that the two share until the volume is replaced. */
@@ -61,10 +61,10 @@ public final class Labels {
 
     private static final String MANAGER = "time-operator";
 
-    /** What a Pod runs: {@code time-node} or {@code time-operator}. */
+    /** The application that a Pod runs: {@code time-node} or {@code time-operator}. */
     public static final String APPLICATION = "app.kubernetes.io/name";
 
-    /** Selects everything that this operator makes, Pods included. */
+    /** Selects everything that this operator creates, including Pods. */
     public static final String MANAGED = MANAGED_BY + "=" + MANAGER;
 
     private Labels() {}
@@ -84,7 +84,7 @@ public final class Labels {
         return labels;
     }
 
-    /** A tier as the spec writes it. */
+    /** Returns a tier as the spec spells it. */
     public static String text(Tier tier) {
         return switch (tier) {
             case NONE -> "None";
@@ -95,7 +95,7 @@ public final class Labels {
         };
     }
 
-    /** The tier of which {@link #text} gives this. */
+    /** Parses the result of {@link #text}. */
     public static Optional<Tier> tier(String text) {
         return Stream.of(Tier.values()).filter(tier -> text(tier).equals(text)).findFirst();
     }
@@ -105,18 +105,18 @@ public final class Labels {
         return new TreeMap<>(Map.of(NETWORK, network));
     }
 
-    /** The labels of the console's Pod: not those of its network, whose Services and budget would count it. */
+    /** Labels of the console's Pod. They omit the network's, or its Services and disruption budget would select it. */
     public static SortedMap<String, String> selectingConsole(String network) {
         return new TreeMap<>(
                 Map.of(APPLICATION, "time-console", "app.kubernetes.io/instance", network));
     }
 
-    /** The value of a label, where the object has it. */
+    /** Returns the value of a label, if the object has it. */
     public static Optional<String> find(HasMetadata object, String label) {
         return Optional.ofNullable(object.getMetadata().getLabels()).map(all -> all.get(label));
     }
 
-    /** The value of an annotation, where the object has it. */
+    /** Returns the value of an annotation, if the object has it. */
     public static Optional<String> findAnnotation(HasMetadata object, String annotation) {
         return Optional.ofNullable(object.getMetadata().getAnnotations())
                 .map(all -> all.get(annotation));

@@ -1,7 +1,7 @@
 package io.timecoin.operator.platform.kubernetes;
 
 /**
- * Names of the objects of a network.
+ * Derives the names of a network's Kubernetes objects.
  *
  * @param network name of the TimeNetwork
  */
@@ -9,13 +9,13 @@ public record Names(String network) {
     /** Container of the node in the Pod of a masternode. */
     public static final String CONTAINER = "node";
 
-    /** Port of that container at which the node answers. */
+    /** Name of the node container's RPC port. */
     public static final String RPC_PORT = "rpc";
 
     /** Volume with the data of a masternode, in its Pod. */
     public static final String DATA_VOLUME = "data";
 
-    /** Volume with its key. */
+    /** Volume with the masternode's key. */
     public static final String KEY_VOLUME = "key";
 
     /** Entry of the ConfigMap with the genesis. */
@@ -27,7 +27,7 @@ public record Names(String network) {
     /** Entry of a masternode's key Secret with the token of its RPC port. */
     public static final String RPC_TOKEN_ENTRY = "rpc-token";
 
-    /** Entry of the console's Secret with the key that opens its buttons; the others are named by masternodes. */
+    /** Entry of the console's Secret with its access key; the other entries are named after masternodes. */
     public static final String CONSOLE_KEY_ENTRY = "key";
 
     /** Port of the console's Pod and of its Service. */
@@ -38,12 +38,12 @@ public record Names(String network) {
         return network + "-console";
     }
 
-    /** CronJob that makes backups. */
+    /** CronJob that takes backups. */
     public String backups() {
         return network + "-backup";
     }
 
-    /** Service that offers the peer-to-peer port of one masternode. */
+    /** Service that exposes the peer-to-peer port of one masternode. */
     public String ownPeerService(String masternode) {
         return statefulSet(masternode) + "-p2p";
     }
@@ -53,7 +53,7 @@ public record Names(String network) {
         return network + "-" + masternode;
     }
 
-    /** Its only Pod. */
+    /** The only Pod of a masternode's StatefulSet. */
     public String pod(String masternode) {
         return statefulSet(masternode) + "-0";
     }
@@ -73,7 +73,7 @@ public record Names(String network) {
         return network + "-p2p";
     }
 
-    /** Service that offers the peer-to-peer port outside the cluster. */
+    /** Service that exposes the peer-to-peer port outside the cluster. */
     public String externalPeerService() {
         return network + "-p2p-external";
     }
@@ -82,7 +82,7 @@ public record Names(String network) {
         return network + "-rpc";
     }
 
-    /** Service that leads to the nodes of tier None only. */
+    /** Service that selects only the nodes of tier None. */
     public String rpcOnlyService() {
         return network + "-rpc-only";
     }
@@ -96,12 +96,12 @@ public record Names(String network) {
         return network + "-genesis";
     }
 
-    /** Secret with the key that the genesis of a test network pays, where the spec names none. */
+    /** Secret with the funding key of a Testnet network, if the spec names none. */
     public String fundingSecret() {
         return network + "-funding";
     }
 
-    /** Lease that whoever spends the coins of that key holds. */
+    /** Lease that a process holds while it spends from the funding key. */
     public String fundingLease() {
         return network + "-funding";
     }
@@ -115,12 +115,12 @@ public record Names(String network) {
         return network + "-settings-" + hash;
     }
 
-    /** Whether an object has a name as {@link #settings} gives it. */
+    /** Whether a name was produced by {@link #settings}. */
     public boolean isSettings(String name) {
         return name.startsWith(settings(""));
     }
 
-    /** Job that works on the data of a masternode. */
+    /** Job that repairs the data of a masternode. */
     public String repairJob() {
         return network + "-repair";
     }
@@ -135,7 +135,7 @@ public record Names(String network) {
         return network + "-rollouts";
     }
 
-    /** ControllerRevision that keeps a revision. */
+    /** ControllerRevision that stores a revision. */
     public String revision(String id) {
         return network + "-" + id;
     }

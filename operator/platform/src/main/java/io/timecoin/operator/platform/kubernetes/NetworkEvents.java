@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
 import java.util.List;
 
-/** What the operator has told of a network, for as long as the cluster keeps it. */
+/** Reads the Kubernetes events of a network that the cluster still retains. */
 public record NetworkEvents(KubernetesClient client, String namespace, String name) {
     /** Lines {@code <time> <reason>: <message>}, the oldest first. */
     public List<String> lines() {
@@ -30,7 +30,7 @@ public record NetworkEvents(KubernetesClient client, String namespace, String na
                 .toList();
     }
 
-    /** Times have whole seconds; the API server's count of writes orders what is within one. */
+    /** Timestamps have whole seconds, so the resource version orders the events within one second. */
     private static long writes(Event event) {
         return Long.parseLong(event.getMetadata().getResourceVersion());
     }

@@ -5,11 +5,11 @@ import io.timecoin.crds.v1alpha1.UnreadableField;
 import java.util.Optional;
 
 /**
- * What could be read of a {@link StoredNetwork}.
+ * Holds the readable part of a {@link StoredNetwork}.
  *
- * @param network without the fields that could not be read. If there are any, its spec serves to observe the network, and must be
- *     neither rolled out nor written back
- * @param unreadable the first such field of the spec
+ * @param network the resource without its unreadable fields. If any were dropped, its spec may be used to observe the
+ *     network, but must be neither rolled out nor written back
+ * @param unreadable the first unreadable field of the spec
  */
 public record NetworkReading(TimeNetwork network, Optional<UnreadableField> unreadable) {
     /** False if a required field is unreadable, so that only metadata and status are left. */
@@ -17,7 +17,7 @@ public record NetworkReading(TimeNetwork network, Optional<UnreadableField> unre
         return network.getSpec() != null;
     }
 
-    /** What is wrong with the spec and what to do, for conditions and errors. */
+    /** Describes the unreadable field and what to do, for conditions and errors. */
     public Optional<String> problem() {
         return unreadable.map(field ->
                 "%s of TimeNetwork %s cannot be read: %s; correct it, for example with kubectl edit. Until then the masternodes are left as they are"

@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Texts in Secrets. */
+/** Encodes and decodes the Base64 text entries of Secrets. */
 public final class SecretEntries {
     private SecretEntries() {}
 
-    /** The text of an entry, where the Secret has it. */
+    /** Returns the decoded entry, if the Secret has it. */
     public static Optional<String> find(Secret secret, String entry) {
         return Optional.ofNullable(secret.getData())
                 .map(data -> data.get(entry))
@@ -17,7 +17,7 @@ public final class SecretEntries {
                         new String(Base64.getDecoder().decode(text), StandardCharsets.US_ASCII));
     }
 
-    /** A text as it stands in the data of a Secret. */
+    /** Encodes text for the {@code data} of a Secret. */
     public static String encode(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII));
     }

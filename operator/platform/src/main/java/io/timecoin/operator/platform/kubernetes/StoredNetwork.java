@@ -22,8 +22,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TimeNetwork as the API server stores it, with spec and status as plain JSON. Watch, list and get this type: with {@link
- * TimeNetwork}, one value that the Java types cannot hold fails the whole list and stops an informer for good.
+ * A TimeNetwork as the API server stores it, with spec and status as plain JSON. Watch, list and get this type: with
+ * {@link TimeNetwork}, one value that the Java types cannot hold fails the whole list and stops an informer
+ * permanently.
  */
 @Group("time-coin.io")
 @Version("v1alpha1")
@@ -65,7 +66,7 @@ public class StoredNetwork extends CustomResource<JsonNode, JsonNode> implements
 
     private record Converted(TimeNetwork network, Optional<UnreadableField> firstDropped) {}
 
-    /** Ends because each failure removes a field, and an empty document converts. */
+    /** Terminates because each failure removes a field, and an empty document converts. */
     private static Converted convert(String part, @Nullable JsonNode content) {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         if (content != null) {

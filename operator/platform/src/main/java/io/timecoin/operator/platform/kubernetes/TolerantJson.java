@@ -31,7 +31,7 @@ public final class TolerantJson extends JsonFactory {
                         .build());
     }
 
-    /** For a client that reads TimeNetworks. */
+    /** Returns the serialization for a client that reads TimeNetworks. */
     public static KubernetesSerialization serialization() {
         return new KubernetesSerialization(new ObjectMapper(new TolerantJson()), true);
     }

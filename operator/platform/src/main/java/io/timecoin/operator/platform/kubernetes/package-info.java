@@ -1,4 +1,4 @@
-/** How the objects of a network are named and found on a cluster: what the operator makes, the command line looks for. */
+/** Names, labels and reads a network's Kubernetes objects, for both the operator and the CLI. */
 @NullMarked
 package io.timecoin.operator.platform.kubernetes;
 

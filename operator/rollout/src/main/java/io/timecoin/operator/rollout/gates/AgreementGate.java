@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * At every height that two masternodes both show, they show the same block and the same UTXO accumulator. Two blocks at
- * one height are a fork, which no waiting heals; a differing accumulator is rebuilt by its node.
+ * Checks that masternodes report the same block and UTXO accumulator at every height that they share. Two blocks at one
+ * height are a fork, which fails permanently; a node rebuilds a differing accumulator itself.
  */
 final class AgreementGate implements Gate {
     /**
-     * A block that a masternode shows.
+     * A block that a masternode reports.
      *
-     * @param by name of the masternode
+     * @param by the masternode's name
      */
     private record Shown(String by, RecentBlock block) {}
 

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 
-/** Takes the counters that the gates measure from. */
+/** Captures the counters from which the gates measure. */
 final class Baselines {
     private Baselines() {}
 
-    /** Handshakes of the judged masternodes since their starts, together. */
+    /** The total handshakes of the checked masternodes since they started. */
     record Handshakes(long completed, long failed) {
         Handshakes since(GateBaseline from) {
             return new Handshakes(completed - from.handshakes(), failed - from.failedHandshakes());
@@ -38,7 +38,7 @@ final class Baselines {
         return new Handshakes(completed, failed);
     }
 
-    /** @param height above which blocks count */
+    /** Captures a baseline, from which blocks above {@code height} count. */
     static GateBaseline take(Trial trial, long height) {
         Handshakes handshakes = handshakes(trial);
         return new GateBaseline(
@@ -49,7 +49,7 @@ final class Baselines {
                 handshakes.failed());
     }
 
-    /** The height of the last block whose slot opened before the judged masternodes had all started. */
+    /** Returns the height of the last block whose slot opened before all checked masternodes had started. */
     static long heightAtLastStart(Trial trial) {
         long height = trial.network().height();
         Duration interval = trial.spec().chain().blockInterval().duration();
@@ -67,7 +67,7 @@ final class Baselines {
         return height - Math.clamp(blocksSince, 0, height);
     }
 
-    /** Slots that are over although their block is still to come: it will be counted as missed, but is not news. */
+    /** Counts elapsed slots that have no block yet. They will be counted as missed, but are not new misses. */
     static long lateSlots(Trial trial) {
         Duration interval = trial.spec().chain().blockInterval().duration();
         return trial.network()

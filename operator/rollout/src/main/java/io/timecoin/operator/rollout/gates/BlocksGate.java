@@ -14,19 +14,19 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Since the baseline the chain advanced by {@code minAdvance} blocks, missed no slot, and another masternode saw each
- * judged one sign. Where blocks are too rare to wait for after each wave, a heartbeat seen by a quorum stands for them
- * until the end. On a chain of several owners the judged are asked first whether they do their part; what others miss only holds
- * them up.
+ * Checks that since the baseline the chain advanced by {@code minAdvance} blocks, missed no slot, and another
+ * masternode saw each checked one sign. If blocks are too rare to wait for in each wave, a heartbeat seen by a quorum
+ * replaces them until the final gate. On a shared chain the signatures are checked first, and slots that other owners
+ * miss only delay the wave.
  */
 final class BlocksGate implements Gate {
-    /** With {@code when: Auto}, networks with longer intervals wait for blocks at the end only. */
+    /** With {@code when: Auto}, networks with a longer block interval wait for blocks only in the final gate. */
     private static final Duration LONGEST_INTERVAL_OF_EVERY_WAVE = Duration.ofMinutes(1);
 
-    /** A shorter wait for the next block is not worth a mention. */
+    /** Messages do not mention a shorter wait for the next block. */
     private static final Duration NOTABLE_WAIT = Duration.ofSeconds(10);
 
-    /** Slots that a chain may still have to fill for the gate to wait: more can take longer than the deadline. */
+    /** The longest backlog of slots that the gate waits for; a longer one could outlast the deadline. */
     private static final int LONG_BACKLOG = 1_000;
 
     @Override
@@ -43,7 +43,7 @@ final class BlocksGate implements Gate {
                 : voters;
     }
 
-    /** Standbys sign no blocks. Only voters receive their heartbeats, so without a live one the ready gate has to do. */
+    /** Standbys sign no blocks. Only voters get their heartbeats; without a live voter the ready gate suffices. */
     private static Verdict judgeStandby(Trial trial, Masternode masternode) {
         Network network = trial.network();
         Instant start = masternode.instance().map(Instance::startedAt).orElse(trial.now());
@@ -59,7 +59,7 @@ final class BlocksGate implements Gate {
                 : Verdict.pass();
     }
 
-    /** Whether it waits for blocks after a wave, or at the end. */
+    /** Whether the gate requires blocks rather than heartbeats, in a wave or in the final gate. */
     static boolean asksForBlocks(TimeNetworkSpec spec, boolean atTheEnd) {
         Duration interval = spec.chain().blockInterval().duration();
         return atTheEnd
@@ -110,7 +110,7 @@ final class BlocksGate implements Gate {
         return signed;
     }
 
-    /** Whether the chain was stopped for long before the baseline, and gains on its schedule. */
+    /** Whether the chain was halted for a long time before the baseline and is catching up with its schedule. */
     private static boolean isCatchingUp(Trial trial, GateBaseline from, long advance) {
         long backlog = -missedSince(trial, from);
         Duration interval = trial.spec().chain().blockInterval().duration();
@@ -128,13 +128,13 @@ final class BlocksGate implements Gate {
                 .orElse("");
     }
 
-    /** Blocks are missing: where others have masternodes too, not by the fault of who is seen to sign those that come. */
+    /** Reports missing blocks. On a shared chain they only delay the wave, if it signs the blocks that do arrive. */
     private static Verdict missing(Trial trial, boolean comes, String message) {
         boolean isOfOthers = trial.areOthersToBlame() || (trial.network().isShared() && comes);
         return isOfOthers ? new Verdict.HeldUp(message) : Verdict.fail(message);
     }
 
-    /** Whether a slot was missed since then. */
+    /** Whether a slot was missed since the baseline. */
     static boolean isDisturbed(Trial trial, GateBaseline from) {
         return missedSince(trial, from) > 0;
     }
@@ -157,7 +157,7 @@ final class BlocksGate implements Gate {
                                 .formatted(masternode.name(), from, seen));
     }
 
-    /** Where the nodes do not tell heartbeats, the blocks at the end have to do. */
+    /** Passes if the nodes report no heartbeats; the final gate still checks blocks. */
     private static Verdict judgeHeartbeats(Trial trial) {
         return trial.network().activity().hasHeartbeats()
                 ? trial.eachSigner((one, status) -> judgeHeartbeat(trial, one, status))

@@ -1,6 +1,6 @@
 package io.timecoin.operator.rollout.gates;
 
-/** One of the conditions that masternodes must meet before the rollout goes on. */
+/** A health check that masternodes must pass before the rollout continues. */
 @FunctionalInterface
 interface Gate {
     Verdict judge(Trial trial);

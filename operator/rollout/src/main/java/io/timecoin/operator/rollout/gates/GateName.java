@@ -1,25 +1,25 @@
 package io.timecoin.operator.rollout.gates;
 
 /**
- * The gates; each answers a question that people used to ask by eye. Causes stand before effects, since the first that
- * does not hold is the one that people are shown: without handshakes no node catches up.
+ * Names the gates. Causes are ordered before effects, because users see the first gate that fails: without handshakes,
+ * for example, no node can sync.
  */
 public enum GateName {
-    /** Which nodes still run the old code? */
+    /** The masternodes run the target revision. */
     VERSION("version", false),
-    /** "Handshake completed", no "Handshake ACK failed". */
+    /** Handshakes with the peers complete. */
     HANDSHAKES("handshakes", false),
-    /** Did it come back and catch up? */
+    /** The masternodes are ready and synced. */
     READY("ready", false),
-    /** No "Ping timeout". */
+    /** Connections stay up, and no ping times out. */
     STABILITY("stability", true),
-    /** Does everyone count the same active masternodes? */
+    /** All masternodes count the same number of active masternodes. */
     MEMBERSHIP("membership", false),
-    /** Do blocks come, and are the upgraded ones seen to sign them? */
+    /** The chain advances, and the upgraded masternodes sign its blocks. */
     BLOCKS("blocks", true),
-    /** Are the upgraded ones seen to approve payments? */
+    /** The upgraded masternodes approve payments. */
     PAYMENTS("payments", true),
-    /** No forks. */
+    /** The masternodes have not forked. */
     AGREEMENT("agreement", false);
 
     private final String text;
@@ -30,14 +30,14 @@ public enum GateName {
         this.lasting = lasting;
     }
 
-    /** As messages name it. */
+    /** Returns the name used in messages and in the status. */
     public String text() {
         return text;
     }
 
     /**
-     * Whether it measures over a period by itself. Such a gate has to hold at the last sample; the others at each of
-     * the samples in a row. So that samples and period run at the same time.
+     * Whether the gate measures over its own period. Such a gate must pass only at the last sample, and the others at
+     * each consecutive sample, so that the samples and the period overlap.
      */
     public boolean isLasting() {
         return lasting;

@@ -8,28 +8,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The verdicts of all gates at one look. */
+/** Holds the verdicts of the gates from one evaluation. */
 public record GateReport(Map<GateName, Verdict> verdicts) {
     public GateReport {
         verdicts = Collections.unmodifiableMap(new EnumMap<>(verdicts));
     }
 
-    /** Whether the gate holds. */
     public boolean passes(GateName name) {
         return verdicts.get(name) instanceof Verdict.Pass;
     }
 
-    /** Whether the sample counts: every gate holds that does not measure over a period by itself. */
+    /** Whether the sample counts: all gates pass, except possibly those that measure over a period. */
     public boolean isGoodSample() {
         return holds(name -> !name.isLasting());
     }
 
-    /** Whether every gate holds. */
+    /** Whether every gate passes. */
     public boolean isPassed() {
         return holds(_ -> true);
     }
 
-    /** Whether this gate is the only one that does not hold. */
+    /** Whether this is the only gate that does not pass. */
     public boolean lacksOnly(GateName name) {
         return !passes(name) && holds(other -> other != name);
     }
@@ -41,18 +40,18 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
         return new GateReport(others);
     }
 
-    /** What cannot be mended by waiting, in words. */
+    /** Describes the first permanent failure, if any. */
     public Optional<String> failedForGood() {
         return firstProblem(verdict -> verdict instanceof Verdict.Fail fail && fail.forGood())
                 .map(GateReport::words);
     }
 
-    /** Whether there are gates that do not hold, and none of them is known to fail. */
+    /** Whether some gates do not pass, but none is known to fail. */
     public boolean isOnlyUnknown() {
         return !isPassed() && verdicts.values().stream().noneMatch(Verdict.Fail.class::isInstance);
     }
 
-    /** Whether all that is missing is up to masternodes of others. */
+    /** Whether the gates wait only for masternodes of other owners. */
     public boolean isHeldUpByOthers() {
         return !isPassed()
                 && verdicts.values().stream()
@@ -63,12 +62,12 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
                                 });
     }
 
-    /** The first gate that does not hold, in words; a failure before what is unknown. */
+    /** Describes the first gate that does not pass; a failure takes precedence over an unknown result. */
     public Optional<String> problem() {
         return worst().map(GateReport::words);
     }
 
-    /** Whether that problem is that what runs does not seem to be a masternode. */
+    /** Whether the reported problem is a container that does not appear to run a masternode. */
     public boolean isProblemForeign() {
         return worst().map(Map.Entry::getValue).filter(GateReport::isForeign).isPresent();
     }

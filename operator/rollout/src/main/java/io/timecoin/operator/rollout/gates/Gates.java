@@ -8,19 +8,19 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
-/** All gates of rollouts.md, Gates, each asked at every sample. */
+/** Evaluates the gates (rollouts.md, Gates) and estimates how long they take. */
 public final class Gates {
     private Gates() {}
 
-    /** What the gates say of these masternodes now. */
+    /** Evaluates all gates. */
     public static GateReport judge(Trial trial) {
         return judge(trial, EnumSet.allOf(GateName.class));
     }
 
     /**
-     * How long they take to hold where all goes well, from when the masternodes run.
+     * Returns how long the gates take to pass on a healthy network, once the masternodes run.
      *
-     * @param atTheEnd whether over the whole network, when nobody is left to go
+     * @param atTheEnd whether this is the final gate
      */
     public static Duration usualWait(TimeNetworkSpec spec, boolean atTheEnd) {
         GatesSpec gates = spec.rollout().gates();
@@ -34,10 +34,10 @@ public final class Gates {
     }
 
     /**
-     * How long a healthy chain may take to satisfy the blocks gate. Where heartbeats stand for blocks it is one interval:
-     * release 1.0.0 reports only votes as heartbeats.
+     * Returns how long a healthy chain may take to pass the blocks gate. If heartbeats replace blocks, it is one
+     * interval, because release 1.0.0 reports only votes as heartbeats.
      *
-     * @param atTheEnd whether in the final gate
+     * @param atTheEnd whether this is the final gate
      */
     public static Duration blockTime(TimeNetworkSpec spec, boolean atTheEnd) {
         int blocks =
@@ -47,7 +47,7 @@ public final class Gates {
         return spec.chain().blockInterval().duration().multipliedBy(blocks);
     }
 
-    /** What some of the gates say. */
+    /** Evaluates the given gates. */
     public static GateReport judge(Trial trial, Set<GateName> names) {
         Map<GateName, Verdict> verdicts = new EnumMap<>(GateName.class);
         for (GateName name : names) {

@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Each masternode holds exactly one handshaken connection with each of its peers, and of the handshakes that ended
- * since the baseline enough completed. Handshakes still under way count neither way, and refused dials are none. Where others have
- * masternodes on the chain, theirs fail too: there each judged one has to be connected with some of them, and failures do not
- * count.
+ * Checks that each masternode has exactly one connection to each peer, and that enough handshakes succeeded since the
+ * baseline. Pending handshakes and refused dials are not counted. On a shared chain the handshakes of other owners fail
+ * too, so failures are ignored, and each checked masternode must be connected to one of their voters.
  */
 final class HandshakesGate implements Gate {
     @Override
@@ -73,7 +72,7 @@ final class HandshakesGate implements Gate {
                 .orElse(Verdict.pass());
     }
 
-    /** Whether too many handshakes failed since then, or the counters began anew because a masternode restarted. */
+    /** Whether too many handshakes failed since the baseline, or a restart reset the counters. */
     static boolean isDisturbed(Trial trial, GateBaseline from) {
         Baselines.Handshakes since = Baselines.handshakes(trial).since(from);
         boolean restarted = since.completed() < 0 || since.failed() < 0;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Every live masternode counts the same number of active masternodes, and at least the live and the judged ones. It may
- * count more: one that died is still counted for three minutes. Where masternodes of others come and go, counts may differ for
- * their sake.
+ * Checks that every live voter counts the same number of active masternodes, and at least the live and the checked
+ * ones. It may count more, because a dead masternode stays active for three minutes. On a shared chain other owners can
+ * cause differing counts, which then only delay the wave.
  */
 final class MembershipGate implements Gate {
     @Override

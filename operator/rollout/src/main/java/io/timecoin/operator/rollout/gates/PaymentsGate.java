@@ -10,8 +10,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Another masternode verified an approval of each judged one since its start: of the probe, which needs no traffic, or of a
- * payment. An image without the probe is judged only while payments are being approved.
+ * Checks that another masternode verified an approval by each checked voter since its start, of a payment or of the
+ * probe, which needs no traffic. An image without the probe is checked only while payments are being approved.
  */
 final class PaymentsGate implements Gate {
 
@@ -42,7 +42,7 @@ final class PaymentsGate implements Gate {
                 : Verdict.pass();
     }
 
-    /** Where none does, the cause is the chain's and not the image's: a full mempool, or a restore from a backup. */
+    /** If no other node approves, the cause is not the image but a full mempool or a restore from a backup. */
     private static boolean doOthersApprove(Trial trial) {
         Network network = trial.network();
         return network.masternodes(other -> !trial.isNew(other)).stream()
@@ -51,8 +51,8 @@ final class PaymentsGate implements Gate {
     }
 
     /**
-     * A lost store or a full mempool says nothing about the image. The excuse holds only for as many masternodes as the
-     * quorum can spare, so an image that gives it everywhere still fails.
+     * A lost store or a full mempool says nothing about the image. This excuses only as many masternodes as the quorum
+     * can tolerate losing, so an image that reports it everywhere still fails.
      */
     private static boolean isExcused(Network network, NodeStatus status) {
         long notApproving =

@@ -4,7 +4,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.text.Words;
 
-/** Each masternode is ready for its platform, synced, and near the head of the network. */
+/** Checks that each masternode passes its readiness probe, is synced, and is near the head of the chain. */
 final class ReadyGate implements Gate {
     @Override
     public Verdict judge(Trial trial) {

@@ -10,25 +10,25 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Samples of the gates, kept in status so that any process can go on with them:
+ * Samples the gates, and keeps the samples in the status so that another process can continue.
  *
  * <ol>
- *   <li>The baseline is taken when version and readiness hold, and taken anew after whatever disturbs them, the blocks
- *       or the handshakes: what is measured is an undisturbed period. Blocks count from the last restart or missed
- *       slot, so a failed handshake does not cost another {@code minAdvance} intervals.
- *   <li>A sample counts when {@code interval} has passed since the last one that counted. A bad look resets the count at
- *       once.
- *   <li>The trial is passed at {@code samples} good samples in a row, if at the last of them every gate holds.
+ *   <li>The baseline is taken once the version and ready gates pass, and again after any disturbance of those, of
+ *       blocks or of handshakes, so that the gates measure an undisturbed period. Blocks count from the last restart or
+ *       missed slot, so a failed handshake does not cost another {@code minAdvance} intervals.
+ *   <li>A sample counts once {@code interval} has elapsed since the last counted one. A bad sample resets the count
+ *       immediately.
+ *   <li>Sampling passes after {@code samples} consecutive good samples, if every gate passes at the last one.
  * </ol>
  *
- * @param rollout with count and baseline as they are now
+ * @param rollout the rollout with the updated count and baseline
  */
 public record Sampling(RolloutStatus rollout, GateReport report, boolean isPassed) {
 
-    /** Loops tick unevenly; a sample that comes a little early is as good. */
+    /** Reconciles are not evenly spaced, so a slightly early sample counts too. */
     private static final int EARLY_TICK_PERCENT = 80;
 
-    /** Judges once more, from the baseline that the rollout keeps. */
+    /** Takes one sample, measured from the rollout's baseline. */
     public static Sampling take(RolloutStatus rollout, Trial trial) {
         GateReport report = Gates.judge(trial);
         GatesSpec spec = trial.spec().rollout().gates();
@@ -47,7 +47,7 @@ public record Sampling(RolloutStatus rollout, GateReport report, boolean isPasse
         return new Sampling(next.build(), report, passes >= spec.samples() && report.isPassed());
     }
 
-    /** The rollout with a baseline of this moment, so that the gates must pass again on what happens from now on. */
+    /** Returns the rollout with a new baseline, so that the gates must pass again from now on. */
     public static RolloutStatus restart(RolloutStatus rollout, Trial trial) {
         return rollout.toBuilder()
                 .baseline(Baselines.take(trial, trial.network().height()))

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * For {@code stableFor} no connection was lost, no pong missed and no handshake failed, and each peer has answered a
- * ping. A connection as old as that was not lost meanwhile, so that no history is needed.
+ * Checks that for {@code stableFor} no connection was lost, no pong was missed and no handshake failed, and that each
+ * peer has answered a ping. A connection's age proves that it was not lost, so no history is needed.
  */
 final class StabilityGate implements Gate {
     @Override
@@ -29,7 +29,7 @@ final class StabilityGate implements Gate {
         return connections;
     }
 
-    /** Whether it was no restart of a judged masternode that disturbed. */
+    /** Whether all checked masternodes have been up this long, so that the disturbance was not their restart. */
     private static boolean haveRunFor(Trial trial, Duration time) {
         return trial.members().stream()
                 .allMatch(one ->

@@ -18,16 +18,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What the gates judge.
+ * Holds the input of one gate evaluation.
  *
- * @param target the revision that the masternodes shall run
- * @param judged names of the masternodes of the wave, or of all at the end; without those excused
- * @param proven those of the judged that earlier waves have passed, with which the others are still compared
- * @param amongThemselves whether all go at once, so that they are measured against each other and not against those
- *     that
- *     still run the old revision
+ * @param target the revision that the masternodes must run
+ * @param judged names of the masternodes to check: the wave, or all in the final gate, without the excused ones
+ * @param proven the checked masternodes that passed an earlier wave, and still serve as a reference for the others
+ * @param amongThemselves whether the checked masternodes are compared with each other rather than with those on the old
+ *     revision, as when all restart at once
  * @param atTheEnd whether this is the final gate
- * @param baseline where to measure from; empty until the judged masternodes are ready
+ * @param baseline the start of the measurement; empty until the checked masternodes are ready
  */
 public record Trial(
         TimeNetworkSpec spec,
@@ -40,7 +39,7 @@ public record Trial(
         Optional<GateBaseline> baseline,
         Instant now) {
 
-    /** A trial without proven masternodes. */
+    /** Creates a context without proven masternodes. */
     public Trial(
             TimeNetworkSpec spec,
             Network network,
@@ -53,7 +52,7 @@ public record Trial(
         this(spec, network, target, judged, Set.of(), amongThemselves, atTheEnd, baseline, now);
     }
 
-    /** The same trial of more masternodes, which are proven. */
+    /** Returns a copy that checks all these masternodes, and treats the added ones as proven. */
     public Trial widenedTo(Set<String> all) {
         Set<String> others = new TreeSet<>(all);
         others.removeAll(judged);
@@ -61,13 +60,12 @@ public record Trial(
                 spec, network, target, all, others, amongThemselves, atTheEnd, baseline, now);
     }
 
-    /** The same masternodes, whatever was measured before. */
     public Trial withoutBaseline() {
         return new Trial(
                 spec, network, target, judged, amongThemselves, atTheEnd, Optional.empty(), now);
     }
 
-    /** The same masternodes, judged in one look by the last blocks and the age of their connections. */
+    /** Returns a copy with a backdated baseline, so that one evaluation can use recent blocks and connection ages. */
     public Trial inRetrospect() {
         GatesSpec gates = spec.rollout().gates();
         GateBaseline current =
@@ -87,30 +85,30 @@ public record Trial(
         return network.masternodes(this::isJudged);
     }
 
-    /** The Pods or processes of the judged masternodes. */
+    /** Returns the Pods or processes of the checked masternodes. */
     public Stream<Instance> instances() {
         return members().stream().flatMap(one -> one.instance().stream());
     }
 
-    /** Those of the judged that the chain counts: only they sign. */
+    /** Returns the checked voters; only they sign. */
     List<Masternode> signers() {
         return network.masternodes(one -> isJudged(one) && network.isCounted(one));
     }
 
-    /** The own masternodes that a judged one should be connected with: those live, and those judged with it. */
+    /** Returns the own voters that a checked one must be connected to: the live ones and the checked ones. */
     List<Masternode> mesh() {
         return network.masternodes(
                 other -> network.isCounted(other) && (network.isLive(other) || isJudged(other)));
     }
 
-    /** All that show their blocks: those of the mesh, and the judged that only follow the chain. */
+    /** Returns the nodes whose blocks are compared: all live ones and all checked ones. */
     List<Masternode> witnesses() {
         return network.masternodes(other -> network.isLive(other) || isJudged(other));
     }
 
     /**
-     * Whether blocks that are missing are no fault of the judged masternodes: the chain has a quorum without them, or none
-     * with all of one's own.
+     * Whether missing blocks are the fault of other owners: the shared chain has a quorum without the checked
+     * masternodes, or lacks one even with all own voters.
      */
     boolean areOthersToBlame() {
         if (!network.isShared()) {
@@ -120,7 +118,7 @@ public record Trial(
         return network.lacksOthers() || network.live() - judgedLive >= network.quorum().votes();
     }
 
-    /** Whether a masternode is judged for the first time, so that it is no measure for others. */
+    /** Whether a masternode is checked for the first time, and so is no reference for the others. */
     boolean isNew(Masternode masternode) {
         return isJudged(masternode) && !proven.contains(masternode.name());
     }
@@ -134,12 +132,12 @@ public record Trial(
         return baseline.map(from -> Duration.between(from.at(), now)).orElse(Duration.ZERO);
     }
 
-    /** The first verdict that is no pass, asked for each judged masternode. */
+    /** Applies a check to each checked masternode, and returns the first verdict that does not pass. */
     Verdict each(Function<Masternode, Verdict> gate) {
         return firstProblem(members(), gate);
     }
 
-    /** The same for the answers of the judged; where there is none, it cannot be told. */
+    /** Like {@link #each}, for the masternodes' statuses; a missing status gives an unknown verdict. */
     Verdict eachAnswer(AnswerGate gate) {
         return each(masternode ->
                 network.answer(masternode)
@@ -147,7 +145,7 @@ public record Trial(
                         .orElseGet(() -> silent(masternode)));
     }
 
-    /** The same for those that the chain counts. */
+    /** Like {@link #eachAnswer}, but checks only the statuses of voters. */
     Verdict eachSigner(AnswerGate gate) {
         return eachAnswer((masternode, status) ->
                 network.isCounted(masternode) ? gate.judge(masternode, status) : Verdict.pass());
@@ -165,7 +163,7 @@ public record Trial(
         return Verdict.unknown(masternode.name() + " does not answer");
     }
 
-    /** Judges one answer. */
+    /** A check of one masternode's status. */
     @FunctionalInterface
     interface AnswerGate {
         Verdict judge(Masternode masternode, NodeStatus status);

@@ -1,32 +1,32 @@
 package io.timecoin.operator.rollout.gates;
 
-/** What a gate says at one look. */
+/** The result of evaluating one gate. */
 public sealed interface Verdict {
 
-    /** It holds. */
+    /** The gate passes. */
     record Pass() implements Verdict {}
 
     /**
-     * It does not hold.
+     * The gate fails.
      *
-     * @param message which masternode, measured against wanted
-     * @param forGood whether waiting cannot help
-     * @param foreign whether what runs does not seem to be a masternode
+     * @param message the masternode, and the measured and expected values
+     * @param forGood whether the failure is permanent
+     * @param foreign whether the container does not appear to run a masternode
      */
     record Fail(String message, boolean forGood, boolean foreign) implements Verdict {}
 
     /**
-     * It cannot be told.
+     * The result cannot be determined.
      *
-     * @param message which masternode, and why
-     * @param foreign whether what runs does not seem to be a masternode
+     * @param message the masternode and the cause
+     * @param foreign whether the container does not appear to run a masternode
      */
     record Unknown(String message, boolean foreign) implements Verdict {}
 
     /**
-     * It does not hold, and the judged masternodes cannot help it: the wave waits for others of the chain.
+     * The gate waits for other owners' masternodes; the checked ones are not at fault.
      *
-     * @param message what is missing
+     * @param message a description of what is missing
      */
     record HeldUp(String message) implements Verdict {}
 
@@ -34,12 +34,12 @@ public sealed interface Verdict {
         return new Pass();
     }
 
-    /** It does not hold yet. */
+    /** Returns a failure that waiting may resolve. */
     static Verdict fail(String message) {
         return new Fail(message, false, false);
     }
 
-    /** It does not hold and never will. */
+    /** Returns a failure that waiting cannot resolve. */
     static Verdict failForGood(String message) {
         return new Fail(message, true, false);
     }

@@ -10,20 +10,19 @@ import io.timecoin.operator.rollout.text.Words;
 import java.time.Duration;
 
 /**
- * Each masternode runs the target revision and says so itself. A node of another network, chain or protocol than the
- * others can never join them, one that lacks the rules in force halts, and one that ends again and again will not stay: all
- * fail for good.
+ * Checks that each masternode runs the target revision and reports its version. The failure is permanent for a node on
+ * another network, chain or protocol version, for one that lacks the active rule set, and for a crash loop.
  */
 final class VersionGate implements Gate {
-    /** Ends what is said of a container in which no masternode seems to run. */
+    /** The message suffix for a container that does not appear to run a masternode. */
     private static final String NO_MASTERNODE = "; is that the image of a masternode?";
 
     private static final String NEEDS_CPU = "; give it more CPU, or run fewer nodes on its machine";
 
-    /** A node answers within seconds of its start, long before it has caught up. */
+    /** A node responds within seconds of its start, long before it has synced. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(60);
 
-    /** Ends of the process before a crash loop is believed; the first may have an outside cause. */
+    /** Restarts before a crash loop counts as permanent; the first ones may have an external cause. */
     private static final int CRASHES = 3;
 
     @Override
@@ -86,8 +85,8 @@ final class VersionGate implements Gate {
                 && isSlow) {
             return slow(trial, masternode, "%s is slow: %s%s".formatted(name, cause, NEEDS_CPU));
         }
-        // What has been silent since its start, to the others too, may never have been a
-        // masternode. In the final gate, each has passed its wave as one.
+        // A container that neither the operator nor a peer has reached since its start may not be a
+        // masternode. By the final gate, each has passed its wave as one.
         Duration silent = Duration.between(instance.startedAt(), trial.now());
         boolean foreign =
                 !trial.atTheEnd()
@@ -173,7 +172,7 @@ final class VersionGate implements Gate {
                 "%s reports %s %s, wants %s".formatted(masternode.name(), what, measured, wanted));
     }
 
-    /** A masternode whose protocol this one has to speak: one that is not judged, where there is one. */
+    /** Returns the status whose protocol version this node must match, preferably of an unchecked masternode. */
     private static NodeStatus reference(Trial trial, NodeStatus self) {
         return trial
                 .network()

@@ -1,4 +1,4 @@
-/** The gates that a wave, and at the end the whole network, must pass. */
+/** Contains the health checks that each wave, and finally the whole network, must pass. */
 @NullMarked
 package io.timecoin.operator.rollout.gates;
 

@@ -12,15 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What masternodes have seen of one another; what one says of itself is left out, unless there is no other to ask. */
+/** Aggregates the signatures and heartbeats that nodes report of each other. Only a lone node's self-report counts. */
 public final class Activity {
     private final Map<String, Long> lastSigned = new LinkedHashMap<>();
     private final Map<String, List<Instant>> heartbeats = new LinkedHashMap<>();
     private final Set<String> active = new HashSet<>();
 
-    /**
-     * @param isAlone whether the others belong to others, so that they cannot be asked
-     */
+    /** Counts self-reports if {@code isAlone}: the other voters belong to other owners and cannot be polled. */
     Activity(Collection<NodeStatus> answers, boolean isAlone) {
         for (NodeStatus status : answers) {
             for (NodeStatus.MemberActivity seen : status.consensus().members()) {
@@ -51,12 +49,12 @@ public final class Activity {
         return active.contains(nodeId);
     }
 
-    /** How many others saw this node alive after that time. */
+    /** How many other nodes saw this node alive after the given time. */
     public long seenSince(String nodeId, Instant time) {
         return heartbeats.getOrDefault(nodeId, List.of()).stream().filter(time::isBefore).count();
     }
 
-    /** Whether the nodes tell heartbeats at all; early versions do not. */
+    /** Whether the nodes report heartbeats at all; early versions do not. */
     public boolean hasHeartbeats() {
         return !heartbeats.isEmpty();
     }

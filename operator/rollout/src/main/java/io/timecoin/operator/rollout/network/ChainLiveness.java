@@ -1,11 +1,11 @@
 package io.timecoin.operator.rollout.network;
 
-/** Whether a chain makes blocks. */
+/** Classifies whether a chain produces blocks. */
 public enum ChainLiveness {
-    /** It does, or nobody can tell otherwise. */
+    /** The chain produces blocks, or there is no evidence to the contrary. */
     LIVE,
-    /** Quorum was lost a moment ago: it may be back in a moment. */
+    /** The quorum was just lost, and may return shortly. */
     DOUBTFUL,
-    /** Blocks have stopped. There is nothing to protect. */
+    /** The chain has halted, so there is no block production to protect. */
     HALTED
 }

@@ -8,26 +8,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chain over time: what one look cannot tell, such as since when blocks are missing, goes from status to status.
+ * Tracks the chain across reconciles. Facts that one poll cannot show, such as when blocks stopped, are carried in the
+ * status.
  *
- * @param status to be stored
- * @param lacksQuorum whether no block can come now, however well those do that nobody reaches
+ * @param status the chain status to store
+ * @param lacksQuorum whether no block can be decided, even if all unreachable masternodes are live
  */
 public record ChainWatch(ChainStatus status, ChainLiveness liveness, boolean lacksQuorum) {
 
-    /** A restart of a host or a lost switch is over by then; a rollout decides nothing before. */
+    /** The grace period for a lost quorum, which covers a host restart or a switch failure. */
     private static final Duration QUORUM_DOUBT = Duration.ofSeconds(10);
 
-    /** Rounds with dead leaders double their timeouts up to 8 s each (consensus.md, Blocks): several of them. */
+    /** Time for several rounds with dead leaders, whose timeouts double up to 8 s (consensus.md, Blocks). */
     private static final Duration ROUNDS = Duration.ofSeconds(30);
 
     /** With long intervals a halt is reported this long after the slot, not a whole interval later. */
     private static final Duration LATE = Duration.ofMinutes(2);
 
     /**
-     * Adds a look to what is known.
+     * Updates the stored chain status with a new observation.
      *
-     * @param interval between blocks
+     * @param interval the block interval
      */
     public static ChainWatch look(
             Network network, Optional<ChainStatus> known, Duration interval, Instant now) {
@@ -57,7 +58,7 @@ public record ChainWatch(ChainStatus status, ChainLiveness liveness, boolean lac
         return new ChainWatch(next, judge(network, next, interval, now), network.lacksQuorum());
     }
 
-    /** Whether blocks have been impossible for so long. */
+    /** Whether the quorum has been lost for at least this long. */
     public boolean hasLackedQuorumFor(Duration time, Instant now) {
         Instant since = status.quorumLostSince();
         return lacksQuorum && since != null && !now.isBefore(since.plus(time));
@@ -78,7 +79,7 @@ public record ChainWatch(ChainStatus status, ChainLiveness liveness, boolean lac
                 .filter(slot -> waits && slot.isAfter(now.plus(tolerance)));
     }
 
-    /** Those that nobody can reach may live or not: a quorum that was lost is back when it is seen. */
+    /** Unreachable masternodes may be live or not, so a lost quorum counts as regained only when it is observed. */
     private static @Nullable Instant quorumLostSince(
             Network network, Optional<ChainStatus> known, Instant now) {
         Optional<Instant> before = known.map(ChainStatus::quorumLostSince);
@@ -93,7 +94,7 @@ public record ChainWatch(ChainStatus status, ChainLiveness liveness, boolean lac
         return network.height() > before ? now : known.map(ChainStatus::advancedAt).orElse(now);
     }
 
-    /** The same of a network that sleeps or wakes up: nobody waits for its blocks. */
+    /** Returns the state for a network that is hibernated or resuming, where missing blocks are not a halt. */
     public ChainWatch asleep() {
         return new ChainWatch(
                 new ChainStatus(
@@ -121,7 +122,7 @@ public record ChainWatch(ChainStatus status, ChainLiveness liveness, boolean lac
         return lostSince != null ? ChainLiveness.DOUBTFUL : ChainLiveness.LIVE;
     }
 
-    /** The next block is late by more than a slot, or {@link #LATE}, and some rounds; a chain that catches up advances all the time. */
+    /** Whether the chain, even one that is catching up, has stalled beyond its next slot and a grace period. */
     private static boolean isOverdue(ChainStatus status, Duration interval, Instant now) {
         Instant last = status.advancedAt();
         Instant slot = status.lastBlockTime();

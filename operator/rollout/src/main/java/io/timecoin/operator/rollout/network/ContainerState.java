@@ -1,30 +1,29 @@
 package io.timecoin.operator.rollout.network;
 
-/** What the platform says of a masternode's container or process. */
+/** The state of a masternode's container or process, as the platform reports it. */
 public sealed interface ContainerState {
 
-    /** It runs. */
+    /** The container is running. */
     record Running() implements ContainerState {}
 
     /**
-     * It is about to run, or tries to.
+     * The container is starting, or failing to start.
      *
-     * @param reason as Kubernetes names it, e.g. {@link #CRASH_LOOP} or {@code ImagePullBackOff}; what is known besides
-     *     stands after a colon
+     * @param reason the Kubernetes reason, such as {@link #CRASH_LOOP} or {@code ImagePullBackOff}, optionally followed
+     *     by a colon and details
      */
     record Waiting(String reason) implements ContainerState {
-        /** Whether it ends again and again. */
         public boolean isCrashLoop() {
             return reason.startsWith(CRASH_LOOP);
         }
 
-        /** Kubernetes' name for it. */
+        /** Returns the Kubernetes reason without the details. */
         public String name() {
             int colon = reason.indexOf(':');
             return colon < 0 ? reason : reason.substring(0, colon);
         }
 
-        /** What is known besides that name, to be put behind other words; may be empty. */
+        /** Returns the details as a message suffix; may be empty. */
         public String detail() {
             String detail = reason.substring(name().length());
             return detail.isEmpty() ? "" : "; " + detail.substring(1).strip();
@@ -32,19 +31,19 @@ public sealed interface ContainerState {
     }
 
     /**
-     * It does not run and nothing tries to start it, or it does not exist.
+     * The container does not exist, or is stopped and not being restarted.
      *
-     * @param reason for people
+     * @param reason a human-readable cause
      */
     record Stopped(String reason) implements ContainerState {}
 
     /**
-     * The platform does not let it be made, for a quota or a policy speaks against it.
+     * The platform refuses to create the container, because of a quota or a policy.
      *
-     * @param words in which the platform says so
+     * @param words the platform's error message
      */
     record Refused(String words) implements ContainerState {}
 
-    /** The reason of a container that ends again and again. */
+    /** The reason of a container that crashes repeatedly. */
     String CRASH_LOOP = "CrashLoopBackOff";
 }

@@ -4,15 +4,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a platform knows of registering masternodes on the chain.
+ * Holds the platform's state of registering masternodes on the chain.
  *
- * @param nodeIds the identity of each masternode, by its name
- * @param obstacles what keeps a masternode from being registered or deregistered, by its name
- * @param isPossible whether masternodes can join and leave here
+ * @param nodeIds node IDs by masternode name
+ * @param obstacles the reasons that block a registration or deregistration, by masternode name
+ * @param isPossible whether masternodes can join and leave on this platform
  */
 public record Enrolment(
         Map<String, String> nodeIds, Map<String, Obstacle> obstacles, boolean isPossible) {
-    /** Of a platform that leaves the number of masternodes as it is. */
+    /** The state of a platform that cannot scale. */
     public static final Enrolment NONE = new Enrolment(Map.of(), Map.of(), false);
 
     public Enrolment {
@@ -20,7 +20,7 @@ public record Enrolment(
         obstacles = Map.copyOf(obstacles);
     }
 
-    /** Of a platform where masternodes can join and leave. */
+    /** Creates the state of a platform that can scale, provided that it knows any node ID. */
     public Enrolment(Map<String, String> nodeIds, Map<String, Obstacle> obstacles) {
         this(nodeIds, obstacles, !nodeIds.isEmpty());
     }

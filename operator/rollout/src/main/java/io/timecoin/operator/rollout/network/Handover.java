@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How far the current voters are with taking over the coin locks of earlier sets (consensus.md, Finality). Until a quorum has,
- * a former voter may hold a report without which no payment becomes final again.
+ * Measures the progress of the current voters in taking over the coin locks of earlier voter sets (consensus.md,
+ * Finality). Until a quorum has finished, a former voter may hold a report without which no payment becomes final.
  *
  * @param tookOver voters that are known to have finished
  * @param needed the quorum of the current set
@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 public record Handover(int tookOver, int needed) {
 
     /**
-     * What the nodes of a network report; nothing while none answers.
+     * Computes the progress from the nodes' statuses; empty while none responds.
      *
-     * @param network includes the masternodes that have left, which may be the only ones that answer
+     * @param network includes the masternodes that have left, which may be the only ones that respond
      * @param since a time after the last departure. Release 1.0.0 does not report the set of an approval, only its time
      */
     public static Optional<Handover> of(Network network, Optional<Instant> since) {

@@ -4,23 +4,22 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import java.time.Instant;
 
-/** What came of asking a masternode for its status: a value in every case, so that a failed poll is no exception. */
+/** The result of polling a masternode's status. A failed poll is a value, not an exception. */
 public sealed interface Health {
 
     /**
-     * The node answered.
+     * The node returned its status.
      *
-     * @param takenAt when the answer arrived
-     * @param instance {@link Instance#id()} of the one that was asked, so that the answer of a predecessor counts for
-     *     nothing
+     * @param takenAt when the response arrived
+     * @param instance the polled {@link Instance#id()}, so that the response of a predecessor can be ignored
      */
     record Answered(NodeStatus status, Instant takenAt, String instance) implements Health {}
 
     /**
-     * It runs, but there was no usable answer.
+     * The node is running, but gave no usable response.
      *
-     * @param cause for people, e.g. {@code connection refused}
-     * @param isSlow whether it took the request, and did not answer in time
+     * @param cause a human-readable cause, such as {@code connection refused}
+     * @param isSlow whether it accepted the request but did not respond in time
      */
     record Unreachable(String cause, boolean isSlow) implements Health {
         public Unreachable(String cause) {
@@ -29,16 +28,16 @@ public sealed interface Health {
     }
 
     /**
-     * Something answered that no masternode would: what runs there is no masternode.
+     * The response shows that the process is not a masternode.
      *
-     * @param answer for people, e.g. {@code GET /status answers HTTP 404}
+     * @param answer a human-readable description, such as {@code GET /status answers HTTP 404}
      */
     record Foreign(String answer) implements Health {}
 
-    /** There was nothing to ask. */
+    /** There was no process to poll. */
     record NotRunning() implements Health {}
 
-    /** The health that follows from the text of an answer: {@link Foreign} where it is no status of a node. */
+    /** Parses a response body; returns {@link Foreign} if it is not a node status. */
     static Health ofAnswer(String json, Instant takenAt, String instance) {
         try {
             NodeStatus status = StatusCodec.parse(json);

@@ -5,9 +5,9 @@ import java.time.Instant;
 /**
  * One Pod or process of a masternode.
  *
- * @param id what tells it from its predecessor: the Pod's UID, or pid and start time
- * @param revision id of the revision that it runs
- * @param startedAt start of the container or process; answers from before do not count
- * @param restarts how often it ended and was started again at this revision
+ * @param id distinguishes it from its predecessor: the Pod's UID, or the PID and start time
+ * @param revision the ID of the revision that it runs
+ * @param startedAt the start of the container or process; earlier responses are ignored
+ * @param restarts the restart count at this revision
  */
 public record Instance(String id, String revision, Instant startedAt, int restarts) {}

@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A masternode as it was seen.
+ * Holds the observed state of one masternode.
  *
- * @param name {@code <pool>-<number>}, e.g. {@code gold-0}
- * @param assigned id of the revision that its StatefulSet or unit is stamped with; empty before the first
- * @param instance its Pod or process, where there is one
- * @param ready the platform's readiness probe
- * @param zone its failure domain, where known
- * @param alike ids of the revisions that run alike in its pool, the assigned one included: from one to another of them
- *     it needs no restart
- * @param restart whether it is to restart, although it runs what it is stamped with
- * @param asleep whether it sleeps for itself, and nobody counts on it
+ * @param name {@code <pool>-<ordinal>}, such as {@code gold-0}
+ * @param assigned the ID of the revision assigned to its StatefulSet or unit; empty before the first assignment
+ * @param instance its Pod or process, if any
+ * @param ready the result of the platform's readiness probe
+ * @param zone its failure domain, if known
+ * @param alike IDs of the revisions that are equivalent for its pool, including the assigned one; switching between
+ *     them needs no restart
+ * @param restart whether it must restart even though it runs the assigned revision
+ * @param asleep whether it is hibernated individually
  */
 public record Masternode(
         String name,
@@ -35,7 +35,7 @@ public record Masternode(
         alike = Set.copyOf(alike);
     }
 
-    /** One that is awake. */
+    /** Creates a masternode that is not hibernated. */
     public Masternode(
             String name,
             String pool,
@@ -53,14 +53,14 @@ public record Masternode(
                 restart, false);
     }
 
-    /** The same, asleep. */
+    /** Returns a hibernated copy. */
     Masternode sleeping() {
         return new Masternode(
                 name, pool, tier, assigned, instance, container, ready, zone, health, alike,
                 restart, true);
     }
 
-    /** One that restarts for another revision alone. */
+    /** Creates a masternode with no equivalent revisions and no requested restart. */
     public Masternode(
             String name,
             String pool,
@@ -74,31 +74,31 @@ public record Masternode(
         this(name, pool, tier, assigned, instance, container, ready, zone, health, Set.of(), false);
     }
 
-    /** The node's answer, if it is one of the instance that runs now and was taken after its start. */
+    /** Returns the node's status, if the current instance returned it after its start. */
     public Optional<NodeStatus> status() {
         return instance.flatMap(running -> answerOf(running).map(Health.Answered::status));
     }
 
     /**
-     * Whether nothing is left to do for it to run this revision: it is stamped so, or with one that runs alike. One that
-     * sleeps is left alone, and gets its revision when it is awake.
+     * Whether this revision or an equivalent one is assigned, and no restart is pending. Always true for a hibernated
+     * masternode, which gets its revision after it resumes.
      */
     public boolean isAssigned(String revision) {
         return asleep
                 || (!restart && assigned.filter(stamped -> isAlike(stamped, revision)).isPresent());
     }
 
-    /** Whether its instance runs this revision, or one that runs alike. */
+    /** Whether its instance runs this revision or an equivalent one. */
     public boolean runs(String revision) {
         return instance.filter(running -> isAlike(running.revision(), revision)).isPresent();
     }
 
-    /** Whether its instance is of another revision than it is stamped with: it is about to go, or on its way back. */
+    /** Whether its instance runs a revision other than the assigned one, and so is being replaced. */
     boolean isChanging() {
         return instance.isPresent() && assigned.filter(this::runs).isEmpty();
     }
 
-    /** Whether a node may be running: a program that answers as no node would is none. */
+    /** Whether a node may be running. A process that responds as another program does not count. */
     boolean mayBeRunning() {
         return switch (container) {
             case ContainerState.Running() ->

@@ -8,25 +8,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The connections between one's own masternodes, as each of them tells its own, and how many each holds with those of others.
- * A name tells nobody apart: others may use the same.
+ * Indexes the connections that each own masternode reports: to the other own masternodes, and the number to external
+ * voters. Peers are matched by node ID, because other owners may use the same names.
  */
 public final class MasternodeConnections {
     private final Map<String, Map<String, Link>> links = new LinkedHashMap<>();
     private final Map<String, Long> outside = new LinkedHashMap<>();
 
     /**
-     * What one masternode holds with another.
+     * The connections of one masternode to another.
      *
-     * @param peer the first of the connections
-     * @param count how many there are; one is right
+     * @param peer the first connection
+     * @param count the number of connections; one is expected
      */
     public record Link(NodeStatus.Peer peer, int count) {}
 
-    /**
-     * @param nameById one's own masternodes, by their node ids
-     * @param outsiders node ids of the masternodes of others
-     */
+    /** Indexes the peers; {@code nameById} has the own masternodes, and {@code outsiders} the external node IDs. */
     MasternodeConnections(
             Map<String, String> nameById, Set<String> outsiders, Map<String, NodeStatus> answers) {
         answers.forEach((name, status) -> {
@@ -55,29 +52,29 @@ public final class MasternodeConnections {
         return found;
     }
 
-    /** What this masternode says that it holds with the other. */
+    /** Returns the link that this masternode reports to the other. */
     public Optional<Link> between(String masternode, String other) {
         return Optional.ofNullable(of(masternode).get(other));
     }
 
-    /** The age of the newest connection that this masternode says that it holds with another. */
+    /** Returns the age of this masternode's newest connection to another own masternode. */
     public Optional<Duration> youngestOf(String masternode) {
         return of(masternode).values().stream()
                 .map(link -> link.peer().connectedFor())
                 .min(Duration::compareTo);
     }
 
-    /** With how many other masternodes this one says that it is connected. */
+    /** Returns the number of own masternodes that this one reports as peers. */
     public int countOf(String masternode) {
         return of(masternode).size();
     }
 
-    /** With how many masternodes of others this one says that it is connected. */
+    /** Returns the number of external voters that this masternode reports as peers. */
     public int countOutside(String masternode) {
         return Math.toIntExact(outside.getOrDefault(masternode, 0L));
     }
 
-    /** Whether any masternode says that it is connected with this one. */
+    /** Whether any masternode reports this one as a peer. */
     public boolean isSeen(String masternode) {
         return links.values().stream().anyMatch(held -> held.containsKey(masternode));
     }

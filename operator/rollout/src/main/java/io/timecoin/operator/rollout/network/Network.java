@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A network as the answers of its masternodes show it. Others may have masternodes on the same chain: the quorum and who is live
- * are about all of them, the rest is about one's own. How many masternodes count follows from the chain, as the node with the
- * highest head tells it; while nobody answers, from what was known before, and at first from the masternodes that exist. A node
- * of another chain than most (by its genesis) is not listened to.
+ * Derives the state of a network from its masternodes' statuses. On a shared chain, the quorum and the live count
+ * include the voters of other owners; the rest covers only the network's own nodes. The number of voters comes from the
+ * node with the highest head, otherwise from the stored status, and initially from the existing masternodes. A node
+ * whose genesis differs from the majority's is ignored.
  */
 public final class Network {
-    /** Each look polls anew; an answer as old as this comes from a poller that is stuck. */
+    /** Every reconcile polls again, so a response this old comes from a stuck poller. */
     private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(30);
 
     private final Map<String, Masternode> masternodes = new LinkedHashMap<>();
@@ -77,7 +77,7 @@ public final class Network {
         masternodes.forEach((name, masternode) -> standings.put(name, judge(masternode)));
     }
 
-    /** The network that was observed, where all of its masternodes are registered and nothing else is known. */
+    /** Builds the view for a network whose masternodes are all registered, without a stored chain status. */
     public static Network of(Observed observed, Instant now) {
         Set<String> all =
                 observed.masternodes().stream().map(Masternode::name).collect(toUnmodifiableSet());
@@ -85,17 +85,17 @@ public final class Network {
     }
 
     /**
-     * The network that was observed.
+     * Builds the view from an observation.
      *
      * @param registered names of its voters and standbys; the others only follow the chain
-     * @param known the chain as an earlier poll found it
+     * @param known the chain status from an earlier poll
      */
     public static Network of(
             Observed observed, Set<String> registered, Optional<ChainStatus> known, Instant now) {
         return new Network(observed, registered, known, now);
     }
 
-    /** The own masternodes by their ids: what a node answers is as good as its key. */
+    /** Maps node IDs to own masternode names, from the platform's keys and the IDs that the nodes report. */
     private Map<String, String> namesById(Enrolment enrolment) {
         Map<String, String> names = new LinkedHashMap<>();
         enrolment.nodeIds().forEach((name, id) -> names.put(id, name));
@@ -103,22 +103,22 @@ public final class Network {
         return names;
     }
 
-    /** Who a masternode is, where the platform or its own answer tells. */
+    /** Returns a masternode's node ID, if the platform or the node reports it. */
     public Optional<String> nodeId(Masternode masternode) {
         return Optional.ofNullable(idByName.get(masternode.name()));
     }
 
-    /** The masternodes of others. */
+    /** Returns the voters of other owners. */
     public List<Outsider> outsiders() {
         return outsiders;
     }
 
-    /** Whether others have masternodes on this chain too. */
+    /** Whether other owners have voters on this chain. */
     public boolean isShared() {
         return !outsiders.isEmpty();
     }
 
-    /** Whether nobody else has masternodes on this chain. */
+    /** Whether all voters of the chain belong to this network. */
     public boolean hasWholeChain() {
         return counted.size() >= quorum.members();
     }
@@ -165,7 +165,7 @@ public final class Network {
         return List.copyOf(masternodes.values());
     }
 
-    /** The masternodes that this holds for, in order. */
+    /** Returns the matching masternodes, in order. */
     public List<Masternode> masternodes(Predicate<Masternode> condition) {
         return masternodes.values().stream().filter(condition).toList();
     }
@@ -174,7 +174,7 @@ public final class Network {
         return Optional.ofNullable(masternodes.get(name));
     }
 
-    /** What the masternode answered, if it did. */
+    /** Returns the masternode's status, if it responded. */
     public Optional<NodeStatus> answer(Masternode masternode) {
         return Optional.ofNullable(answers.get(masternode.name()));
     }
@@ -204,8 +204,8 @@ public final class Network {
     }
 
     /**
-     * Whether the replacement of this masternode takes nothing away from the quorum. One that the operator does not
-     * reach may be live; but where enough others surely are, it is not needed.
+     * Whether replacing this masternode costs the quorum nothing. An unreachable one may be live, so it qualifies only
+     * if a quorum of others is known to be live.
      */
     public boolean isFreeToReplace(Masternode masternode) {
         if (!isCounted(masternode)) {
@@ -218,12 +218,12 @@ public final class Network {
         };
     }
 
-    /** What a masternode waits for that was told to stop and goes on signing; a part of a sentence. */
+    /** Returns why a masternode is delaying its shutdown while it keeps signing, as a sentence fragment. */
     public Optional<String> waitsToStop(Masternode masternode) {
         return answer(masternode).flatMap(NodeStatus::waitsToStop);
     }
 
-    /** Whether its process runs and is of no use to the chain; it may not even end when it is told to. */
+    /** Whether its process is running but does not contribute to the chain; it may also ignore a shutdown request. */
     public boolean hangs(Masternode masternode) {
         return masternode.container() instanceof ContainerState.Running
                 && waitsToStop(masternode).isEmpty()
@@ -233,25 +233,26 @@ public final class Network {
                 };
     }
 
-    /** How many masternodes of the chain are surely live, whoever has them. */
+    /** Returns how many voters of all owners are known to be live. */
     public int live() {
         return count(Standing.LIVE) + liveOutsiders();
     }
 
-    /** How many of one's own that the chain counts stand like this. */
+    /** Counts the own voters in this state. */
     public int count(Standing standing) {
         return masternodes(one -> isCounted(one) && standing(one) == standing).size();
     }
 
     /**
-     * Whether no block can come, however well those do that the operator does not reach. Who waits to stop signs until it goes.
+     * Whether no block can be decided, even if all unreachable voters are live. A voter that is delaying its shutdown
+     * still signs.
      */
     public boolean lacksQuorum() {
         int own = count(Standing.LIVE) + count(Standing.UNKNOWN) + leaving();
         return own + perhapsLiveOutsiders() < quorum.votes();
     }
 
-    /** How many of one's own are on their way out and still sign: they wait to stop, or have not heard yet that they are to. */
+    /** Counts the own terminating voters that still sign: they delay their shutdown, or have not been signaled. */
     public int leaving() {
         return masternodes(one -> isCounted(one) && signsOnItsWayOut(one)).size();
     }
@@ -268,12 +269,12 @@ public final class Network {
         };
     }
 
-    /** Whether no block could come if all of one's own masternodes were live: then others are missing. */
+    /** Whether the chain would lack a quorum even with all own voters live, because external voters are down. */
     public boolean lacksOthers() {
         return isShared() && counted.size() + perhapsLiveOutsiders() < quorum.votes();
     }
 
-    /** Whether so many are heard of that the rest cannot decide a block among themselves. */
+    /** Whether enough voters are observed that the rest cannot decide a block on their own. */
     public boolean isSeenByEnough() {
         return quorum.members() - chainAnswers - liveOutsiders() < quorum.votes();
     }
@@ -282,23 +283,23 @@ public final class Network {
         return (int) outsiders.stream().filter(Outsider::live).count();
     }
 
-    /** Nobody but a node that has caught up knows who is there. */
+    /** Only a synced node knows which external voters are live; without one, all of them may be. */
     private int perhapsLiveOutsiders() {
         boolean isSeen = chainAnswers().anyMatch(NodeStatus::synced);
         return isSeen ? liveOutsiders() : Math.max(0, quorum.members() - counted.size());
     }
 
-    /** How many own nodes answer for this chain. */
+    /** Returns how many own nodes on this chain responded. */
     public int answers() {
         return Math.toIntExact(chainAnswers);
     }
 
-    /** The answer with the highest head; empty while nobody answers. */
+    /** Returns the status with the highest head; empty while no node responds. */
     public Optional<NodeStatus> head() {
         return head;
     }
 
-    /** The highest height that a masternode tells; 0 while nobody answers. */
+    /** Returns the highest reported height; 0 while no node responds. */
     public long height() {
         return head.map(status -> status.chain().height()).orElse(0L);
     }
@@ -308,12 +309,12 @@ public final class Network {
         return head.flatMap(status -> status.chain().headTime());
     }
 
-    /** Hash of the genesis block that most answers name; empty text while nobody answers. */
+    /** Returns the most commonly reported genesis hash; an empty string while no node responds. */
     public String genesis() {
         return genesis;
     }
 
-    /** Slots that the chain has missed: all masternodes tell the same, but for one that has just begun. */
+    /** Returns the chain's missed slots. All masternodes report the same number, except one that has just started. */
     public long missedSlots() {
         return chainAnswers().mapToLong(status -> status.chain().missedSlots()).max().orElse(0);
     }
@@ -328,7 +329,7 @@ public final class Network {
                 && answer.takenAt().plus(ANSWER_LIFETIME).isBefore(now);
     }
 
-    /** Of equally common ones, the one that was named first. */
+    /** In a tie, the first one wins. */
     private static String mostCommonGenesis(Collection<NodeStatus> answers) {
         Map<String, Long> named =
                 answers.stream()
@@ -369,9 +370,8 @@ public final class Network {
     }
 
     /**
-     * With itself, a masternode needs q − 1 others to decide a block. Where fewer others are there it is not to blame,
-     * and the count of the live says that quorum is lost. Among masternodes of others it may reach only some, which pass on what
-     * it signs.
+     * A masternode needs q − 1 peers to decide a block. If fewer are available it is not at fault, and the live count
+     * shows the lost quorum. On a shared chain it may reach only some voters, which relay its votes.
      */
     private Standing judgeAnswer(Masternode masternode, NodeStatus status) {
         long needed = Math.min(quorum.votes() - 1, chainAnswers - 1);
@@ -383,7 +383,7 @@ public final class Network {
         return status.synced() && together && sameChain ? Standing.LIVE : Standing.IMPAIRED;
     }
 
-    /** Only the answer of another can tell a masternode that is gone from one that the operator does not reach. */
+    /** Only another node's status can distinguish a dead masternode from one that the operator cannot reach. */
     private Standing judgeSilence(Masternode masternode) {
         return answers.isEmpty() || connections.isSeen(masternode.name())
                 ? Standing.UNKNOWN

@@ -5,18 +5,18 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * All masternodes of a network, seen at one time.
+ * Holds one observation of all masternodes of a network.
  *
- * @param masternodes in the order of the pools in the spec, and of their numbers within a pool; where masternodes can join and
- *     leave, also those that the spec no longer asks for and whose key is kept
- * @param at when the last of them was looked at
+ * @param masternodes in the order of the spec's pools, then by ordinal; on a platform that can scale, also those that
+ *     left the spec but still have a key
+ * @param at when the last of them was polled
  */
 public record Observed(List<Masternode> masternodes, Enrolment enrolment, Instant at) {
     public Observed {
         masternodes = List.copyOf(masternodes);
     }
 
-    /** The same where these masternodes sleep. */
+    /** Returns a copy in which these masternodes are hibernated. */
     public Observed withSleepers(Collection<String> names) {
         return new Observed(
                 masternodes.stream()
@@ -26,7 +26,7 @@ public record Observed(List<Masternode> masternodes, Enrolment enrolment, Instan
                 at);
     }
 
-    /** On a platform that leaves the number of masternodes as it is. */
+    /** Creates an observation for a platform that cannot scale. */
     public Observed(List<Masternode> masternodes, Instant at) {
         this(masternodes, Enrolment.NONE, at);
     }

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who is registered without a seat, as the network's own nodes report it. Before rule set 3, on a closed chain and with older
- * nodes, every registered masternode votes and there are no standbys.
+ * Tracks the standbys (masternodes registered without a seat) that the network's own nodes report. Before rule set 3,
+ * on a closed chain and with older nodes, every registered masternode votes and there are no standbys.
  */
 public final class ObservedSeats {
-    /** The chain seats nobody beyond this many voters. */
+    /** The maximum number of voters. */
     public static final int MAX_SEATS = 100;
 
     private final Optional<Seats> head;
@@ -29,9 +29,8 @@ public final class ObservedSeats {
     private final Map<String, Instant> heartbeats = new HashMap<>();
 
     /**
-     * @param head the answer with the highest block
-     * @param nameById the network's own masternodes
-     * @param known the stored status, which stands in while no node answers
+     * Collects the standbys from {@code head}, the status with the highest block, or from the stored status {@code
+     * known} while no node responds. {@code nameById} has the network's own masternodes.
      */
     ObservedSeats(
             Optional<NodeStatus> head,

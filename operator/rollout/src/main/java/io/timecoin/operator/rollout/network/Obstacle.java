@@ -1,9 +1,9 @@
 package io.timecoin.operator.rollout.network;
 
 /**
- * What keeps a masternode from being registered or deregistered.
+ * Describes why a masternode cannot be registered or deregistered yet.
  *
- * @param lacksCoins whether it waits for coins that a person has to send; anything else is tried again
- * @param words what it waits for, for people
+ * @param lacksCoins whether a user must send funds; any other cause is retried
+ * @param words a human-readable description of what it waits for
  */
 public record Obstacle(boolean lacksCoins, String words) {}

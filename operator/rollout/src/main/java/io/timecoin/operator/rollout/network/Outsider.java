@@ -3,12 +3,12 @@ package io.timecoin.operator.rollout.network;
 import java.util.Optional;
 
 /**
- * A voter of the chain that somebody else runs, as one's own nodes see it. Its node id tells who it is: the name is for
- * people, and others may use the same.
+ * A voter that another owner runs, as this network's nodes see it. The node ID identifies it; names are not unique
+ * across owners.
  *
- * @param live whether one of one's own nodes is connected with it, or hears of it if none of them votes
- * @param version what it says that it runs, where one is connected with it
- * @param waitsToStop what it waits for, if it was told to stop; a part of a sentence
+ * @param live whether an own node is connected to it or, if no own node votes, hears of it through peers
+ * @param version the version that it reports, if an own node is connected to it
+ * @param waitsToStop why it is delaying its shutdown, as a sentence fragment
  */
 public record Outsider(
         String nodeId,

@@ -10,15 +10,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the masternodes of a chain that are not one's own, from what one's own nodes answer. */
+/** Finds the voters of other owners in the statuses of this network's nodes. */
 final class Outsiders {
     private Outsiders() {}
 
     /**
-     * All of them, in the order of the chain.
+     * Returns the external voters, in the chain's order.
      *
-     * @param members who decides the next block
-     * @param own node ids of one's own
+     * @param members the voters of the next block
+     * @param own the node IDs of this network
      */
     static List<Outsider> of(
             List<NodeStatus.MemberActivity> members,
@@ -60,7 +60,7 @@ final class Outsiders {
                 .anyMatch(Seats.Voter::live);
     }
 
-    /** A connection that has just begun does not know the version yet. */
+    /** Prefers a connection that reports a version, which a new one does not yet. */
     private static NodeStatus.Peer better(NodeStatus.Peer one, NodeStatus.Peer other) {
         return one.version().isEmpty() ? other : one;
     }

@@ -1,7 +1,7 @@
 package io.timecoin.operator.rollout.network;
 
 /**
- * How many masternodes the chain counts, and what follows (consensus.md: q = ⌈2n/3⌉).
+ * Computes the quorum and the fault tolerance of a voter set (consensus.md: q = ⌈2n/3⌉).
  *
  * @param members n, at least 1
  */
@@ -12,17 +12,17 @@ public record Quorum(int members) {
         }
     }
 
-    /** q: the live masternodes that a block needs. */
+    /** Returns q, the number of live voters that a block needs. */
     public int votes() {
         return (2 * members + 2) / 3;
     }
 
-    /** n − q: how many may be down at once while blocks go on. */
+    /** Returns n − q, the number of voters that may be down without halting the chain. */
     public int spare() {
         return members - votes();
     }
 
-    /** How many of one's own masternodes have to stay, whoever has the others: where those are enough, none. */
+    /** Returns how many own voters must stay up; none if the other owners' voters are a quorum. */
     public int leastOf(int own) {
         return Math.max(0, own - spare());
     }

@@ -24,21 +24,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What masternodes run: image and settings under one id. The platform keeps the whole template under that id, as long
- * as a masternode or {@code status.stable} names it.
+ * Identifies the image and settings that masternodes run. The platform keeps the whole template under the ID as long as
+ * a masternode or {@code status.stable} refers to it.
  *
- * @param id hash of the parts of the spec whose change needs a restart; the same parts give the same id
- * @param version the image's tag, which its nodes report where it is a version
+ * @param id a deterministic hash of the parts of the spec whose change needs a restart
+ * @param version the image's tag, which its nodes report if it is a version
  */
 public record Revision(String id, String image, String version) {
 
     /** Tags that name a version, such as 1.2.3 or 1.2.3-rc.1; the group is its numbers. */
     private static final Pattern VERSION = Pattern.compile("([0-9]+(?:[.][0-9]+)+)(?:[-_].*)?");
 
-    /** Hex digits of an id: short enough for names and labels, long enough for the revisions of one network. */
+    /** Hex digits of an ID: short enough for names and labels, long enough for the revisions of one network. */
     private static final int ID_DIGITS = 10;
 
-    /** Parts of a pool that restart no masternode: {@code replicas} scales, a volume grows while it is in use. */
+    /** Pool fields that restart no masternode: {@code replicas} scales, and a volume is expanded online. */
     private static final List<String> POOL_PARTS_WITHOUT_RESTART = List.of("replicas", "storage");
 
     private static final JsonMapper CANONICAL =
@@ -51,18 +51,18 @@ public record Revision(String id, String image, String version) {
                                     JsonInclude.Include.NON_EMPTY, JsonInclude.Include.NON_NULL))
                     .build();
 
-    /** The revision that a spec asks for: its image and how that is pulled, its pools without their size, {@code rpc.tls} and {@code rollout.restartAt}. */
+    /** Hashes the image and pull settings, the pools without their size, {@code rpc.tls} and {@code restartAt}. */
     public static Revision of(TimeNetworkSpec spec) {
         return of(hash(partsOf(spec, _ -> true)), spec.image());
     }
 
-    /** Whether a pool runs alike under both specs, so that none of its masternodes restarts. */
+    /** Whether both specs are equivalent for a pool, so that none of its masternodes restarts. */
     public static boolean isAlike(TimeNetworkSpec one, TimeNetworkSpec other, String pool) {
         return partsOf(one, known -> known.name().equals(pool))
                 .equals(partsOf(other, known -> known.name().equals(pool)));
     }
 
-    /** The revision of this id, e.g. the one that {@code status.stable} names. */
+    /** Returns the revision with a known ID, such as that of {@code status.stable}. */
     public static Revision of(String id, String image) {
         return new Revision(id, image, ImageReference.parse(image).tag());
     }
@@ -86,7 +86,7 @@ public record Revision(String id, String image, String version) {
         parts.put("image", spec.image());
         parts.put("restartAt", spec.rollout().restartAt());
         if (spec.imagePullPolicy() != ImagePullPolicy.IF_NOT_PRESENT) {
-            // The default is left out, as it always was: the same spec keeps its id.
+            // The default is omitted, so that existing specs keep their revision ID.
             parts.put("imagePullPolicy", spec.imagePullPolicy().name());
         }
         Optional.ofNullable(spec.rpc().tls())

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who of the masternodes decides blocks, as the chain says, and who is wanted, as the spec says.
+ * Groups the masternodes by comparing the chain's registrations with the spec.
  *
- * @param counted they are registered, with or without a seat: rollouts and gates are about these
- * @param following the chain does not count them, and they follow it: RPC-only nodes, and any node of a joined chain. Rollouts
- *     and gates are about these too
- * @param joining the spec asks for them, and the chain does not count them yet
- * @param leaving the chain counts them, and the spec asks for them no more
- * @param gone neither, and something of them is still there
- * @param isKnown whether the chain could be asked; otherwise it is as it was known last
+ * @param counted registered masternodes, with or without a seat; rollouts and gates cover them
+ * @param following unregistered nodes that follow the chain: RPC-only nodes, and any node of a joined chain; rollouts
+ *     and gates cover them too
+ * @param joining masternodes that are in the spec but not registered yet
+ * @param leaving masternodes that are registered but no longer in the spec
+ * @param gone masternodes that are in neither, but still have resources
+ * @param isKnown whether a node reported the registrations; otherwise they are derived from the stored status
  */
 public record Roster(
         List<Masternode> counted,
@@ -38,7 +38,7 @@ public record Roster(
         gone = List.copyOf(gone);
     }
 
-    /** Sorts those that were observed. */
+    /** Groups the observed masternodes. */
     public static Roster of(
             TimeNetworkSpec spec, Observed observed, TimeNetworkStatus previous, Instant now) {
         List<Masternode> all = observed.masternodes();
@@ -64,7 +64,7 @@ public record Roster(
         Predicate<Masternode> isLost = one -> spec.isLost(one.name());
         Predicate<Masternode> counts =
                 (isFixed ? mayCount : mayCount.and(isMember)).and(isLost.negate());
-        // A masternode that was given up by mistake keeps running while the chain lists it.
+        // A masternode that was declared lost by mistake keeps running while the chain lists it.
         Predicate<Masternode> isKept = counts.or(isWanted).or(isLost.and(isMember));
         Predicate<Masternode> follows =
                 counts.negate()
@@ -81,9 +81,10 @@ public record Roster(
     }
 
     /**
-     * The same for a network that is to be deregistered: its masternodes leave, and stay as full nodes.
+     * Returns the roster under {@code spec.deregistered}: all masternodes leave, and stay as full nodes.
      *
-     * @param isRegistering one whose registration may be on its way; it joins first, or it would join unattended
+     * @param isRegistering matches a masternode whose registration may be pending; it joins first, or it would join
+     *     unattended
      */
     public Roster deregistering(Predicate<Masternode> isRegistering) {
         Predicate<Masternode> joins = isRegistering.or(one -> one.tier() == Tier.NONE);
@@ -104,7 +105,7 @@ public record Roster(
         return wanted(spec).contains(masternode.name());
     }
 
-    /** Everyone of whom something is there or wanted. */
+    /** Returns all masternodes that exist or are in the spec. */
     public List<Masternode> all() {
         return Stream.of(counted, following, joining, gone)
                 .flatMap(List::stream)
@@ -112,13 +113,13 @@ public record Roster(
                 .toList();
     }
 
-    /** Those that rollouts and gates are about, in the order in which they were observed. */
+    /** Returns the masternodes that rollouts and gates cover, in observation order. */
     public List<Masternode> rolled(Observed observed) {
         return those(
                 observed.masternodes(), one -> counted.contains(one) || following.contains(one));
     }
 
-    /** The same once this masternode has taken its next step: who joins counts, who leaves is gone, who is gone is removed. */
+    /** Returns the roster after this masternode's next step: registration, deregistration or removal. */
     public Roster after(Masternode changed) {
         boolean leaves = leaving.contains(changed);
         boolean joins = joining.contains(changed);
@@ -140,14 +141,14 @@ public record Roster(
         return those(all, one -> !one.equals(changed));
     }
 
-    /** The registered identities, by the highest answer. */
+    /** Returns the registered node IDs, according to the node with the highest head. */
     private static Set<String> members(Observed observed, Instant now) {
         return Network.of(observed, now).head().stream()
                 .flatMap(ObservedSeats::registeredIds)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** At the first start the genesis has all of them; later a new one is named in the status before it is started. */
+    /** At the first start the genesis has all masternodes; later a new one appears in the status before it starts. */
     private static boolean countedBefore(
             Masternode masternode, boolean wanted, TimeNetworkStatus previous) {
         if (previous.stable() == null) {

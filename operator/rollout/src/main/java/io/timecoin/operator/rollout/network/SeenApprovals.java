@@ -13,12 +13,12 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * When masternodes were seen to approve a payment or the probe. A node's own word counts only if no other node reports
- * approvals: the others may belong to other owners, or run the first build of release 1.0.0.
+ * Tracks when masternodes were seen to approve a payment or the probe. A self-report counts only if no other node
+ * reports approvals: the others may belong to other owners, or run the first build of release 1.0.0.
  */
 public final class SeenApprovals {
 
-    /** Three probes fit into it at every block interval. */
+    /** Long enough for three probes at any block interval. */
     public static final Duration PROBE_TIMEOUT = Duration.ofMinutes(3);
 
     private static final BinaryOperator<Instant> LATER = BinaryOperator.maxBy(Instant::compareTo);
@@ -56,7 +56,7 @@ public final class SeenApprovals {
                 && !recent.contains(masternode.nodeId());
     }
 
-    /** Whether any masternode says that it approved a real payment after that time. */
+    /** Whether any masternode reports that it approved a real payment after that time. */
     public boolean hasTrafficSince(Instant time) {
         return traffic.isAfter(time);
     }

@@ -1,18 +1,18 @@
 package io.timecoin.operator.rollout.network;
 
-/** What a masternode is worth to the quorum now. */
+/** Classifies a masternode's current contribution to the quorum. */
 public enum Standing {
-    /** It answers, is synced, and is connected with enough masternodes to decide blocks together. */
+    /** It responds, is synced, and has enough peers to decide blocks. */
     LIVE("live"),
-    /** It runs but does not answer the operator, and no other answer says that it is gone. It may well be live. */
+    /** It is running but does not respond to the operator, and no peer shows it to be down. It may be live. */
     UNKNOWN("does not answer the operator"),
-    /** It is stamped with another revision than it runs: it is about to go, or on its way back. */
+    /** It runs a revision other than the assigned one, and is being replaced. */
     RESTARTING("restarting"),
-    /** It answers, but is not synced or is connected with too few masternodes to matter. */
+    /** It responds, but is not synced or has too few peers. */
     IMPAIRED("not synced or too few peers"),
-    /** It sleeps, or is told to, so that people can repair it. */
+    /** It is hibernated or about to be, for example for a repair. */
     ASLEEP("asleep"),
-    /** It does not run, or neither the operator nor any masternode that answers reaches it. */
+    /** It is not running, or neither the operator nor any responding masternode can reach it. */
     DOWN("down");
 
     private final String words;
@@ -21,7 +21,7 @@ public enum Standing {
         this.words = words;
     }
 
-    /** For people. */
+    /** Returns the description used in messages. */
     public String words() {
         return words;
     }

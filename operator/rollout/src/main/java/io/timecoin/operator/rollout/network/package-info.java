@@ -1,4 +1,4 @@
-/** What was seen of a network: its masternodes, their answers, and what follows for its quorum. */
+/** Models the observed state of a network: its masternodes, their statuses, and the resulting quorum. */
 @NullMarked
 package io.timecoin.operator.rollout.network;
 

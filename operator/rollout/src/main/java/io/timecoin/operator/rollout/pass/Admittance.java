@@ -4,11 +4,11 @@ import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import java.util.Optional;
 
-/** Who may join and leave a network that exists: its genesis says it, once and for all. */
+/** Applies the admission rule of the genesis, which permanently fixes the tiers that may join and leave. */
 public final class Admittance {
     private Admittance() {}
 
-    /** Why masternodes of a tier cannot join, or cannot leave, and what to do; nothing where they can. */
+    /** Explains why masternodes of a tier cannot join or leave, and what to do; empty if they can. */
     public static Optional<String> refusal(ChainSpec chain, Tier tier, boolean joins) {
         if (tier == Tier.NONE) {
             return Optional.empty();

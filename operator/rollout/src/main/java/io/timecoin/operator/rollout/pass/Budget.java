@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whose turn it is right now, so that blocks go on: never more live masternodes than quorum can spare at this moment. */
+/** Decides which masternodes may restart now: never more live voters than the quorum can tolerate losing. */
 public final class Budget {
-    /** A restart takes less, even on a slow host: no masternode is stopped when a block is due so soon. */
+    /** An upper bound for a restart, even on a slow host. No voter is stopped when a block is due sooner. */
     private static final Duration RESTART_TIME = Duration.ofSeconds(30);
 
     private Budget() {}
 
     /**
-     * Those of the pending masternodes that may be replaced now. Who costs the quorum nothing goes at any time, the
-     * others right after a block and only while more than q masternodes are live. The order is kept, so that two leaders
-     * with different views take one a part of the other's and not different ones.
+     * Returns the pending masternodes that may be replaced now. One that the quorum does not need qualifies at any
+     * time, the others right after a block and only while more than q voters are live. The order is preserved, so that
+     * two operator leaders with different views choose overlapping rather than disjoint sets.
      */
     public static List<Masternode> allowed(RolloutPass pass, List<Masternode> pending) {
         Network network = pass.network();
@@ -39,8 +39,8 @@ public final class Budget {
     }
 
     /**
-     * Whether the next block is due so soon, or being decided, that it is better to wait for it. A chain that is behind
-     * its schedule is not waited for, and no chain longer than two intervals.
+     * Whether restarts should wait because the next block is imminent or being decided. A wave waits at most two
+     * intervals, and not at all for a chain that is behind its schedule.
      */
     public static boolean isBlockDue(RolloutPass pass) {
         Duration interval = pass.input().blockInterval();
@@ -56,14 +56,14 @@ public final class Budget {
         return left.compareTo(margin) < 0 && left.compareTo(interval.negated()) > 0;
     }
 
-    /** Until the slot after the head opens, negative after that; nothing if no node has told its head. */
+    /** Returns the time until the slot after the head opens, negative afterwards; empty if no node reports a head. */
     public static Optional<Duration> untilNextBlock(RolloutPass pass) {
         return pass.network()
                 .headSlot()
                 .map(head -> Duration.between(pass.now(), head.plus(pass.input().blockInterval())));
     }
 
-    /** The state of the quorum, e.g. {@code quorum: 3 of 4 masternodes live, needs 3; down: gold-1}. */
+    /** Describes the quorum, such as {@code quorum: 3 of 4 masternodes live, needs 3; gold-1 (down)}. */
     public static String words(Network network) {
         List<String> others =
                 Stream.concat(
@@ -87,7 +87,7 @@ public final class Budget {
         return others.isEmpty() ? live : live + "; " + Words.few(others);
     }
 
-    /** The state of a quorum that is lost, and what to do about it. */
+    /** Describes a lost quorum, and what to do about it. */
     public static String advice(Network network) {
         return words(network)
                 + "; if they are gone for good, see timenet recover in docs/disaster-recovery.md";

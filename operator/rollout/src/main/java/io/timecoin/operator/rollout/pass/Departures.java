@@ -15,18 +15,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What has to hold before a masternode is deregistered, and before it is stopped (rollouts.md, Scaling). */
+/** Checks the preconditions for deregistering a masternode and for stopping it (rollouts.md, Scaling). */
 public final class Departures {
 
-    /** Annotation of a network: the masternode of this name leaves without the checks that protect the chain. */
+    /** The TimeNetwork annotation that names a masternode to remove without the checks that protect the chain. */
     public static final String FORCE = "time-coin.io/force-removal";
 
-    /** The chain keeps this many voters, whoever runs them. */
+    /** The minimum number of voters, across all owners. */
     public static final int LEAST_VOTERS = 3;
 
     private Departures() {}
 
-    /** What a masternode waits for before it is deregistered; nothing if the chain can do without it. */
+    /** Describes what a deregistration waits for; empty if the chain does not need the masternode. */
     public static Optional<String> obstacle(RolloutInput input, Masternode leaver) {
         Network network = input.network();
         if (!network.isCounted(leaver) || isForced(input, leaver)) {
@@ -50,7 +50,7 @@ public final class Departures {
                 .isPresent();
     }
 
-    /** What a deregistered masternode keeps running for; nothing once the chain does not need its locks. */
+    /** Describes why a deregistered masternode must keep running; empty once the chain does not need its locks. */
     public static Optional<String> handover(RolloutInput input, Masternode former) {
         if (former.tier() == Tier.NONE || former.assigned().isEmpty() || isForced(input, former)) {
             return Optional.empty();
@@ -78,7 +78,7 @@ public final class Departures {
         return Optional.of("the lock handover: " + count + hint + howToForce(former));
     }
 
-    /** Whether a voter is to leave although the chain is at its fewest. */
+    /** Whether a voter should leave although the chain has the minimum number of voters and no successor. */
     public static boolean lacksSuccessor(RolloutInput input) {
         Network network = input.network();
         return network.quorum().members() <= LEAST_VOTERS

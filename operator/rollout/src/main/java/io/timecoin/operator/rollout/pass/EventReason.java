@@ -1,12 +1,12 @@
 package io.timecoin.operator.rollout.pass;
 
-/** Why people are told something. The reason of a Kubernetes event is {@link #text()}. */
+/** Lists the reasons of rollout events. {@link #text()} is the reason of the Kubernetes event. */
 public enum EventReason {
-    /** A change of the spec begins to go out. */
+    /** The rollout of a spec change has started. */
     ROLLOUT_STARTED("RolloutStarted", false),
     /** Masternodes of a wave are about to be replaced. */
     WAVE_STARTED("WaveStarted", false),
-    /** Every gate held for the masternodes of a wave. */
+    /** The masternodes of a wave passed every gate. */
     WAVE_PASSED("WavePassed", false),
     /** The canaries have passed, and the rollout holds. */
     ROLLOUT_HELD("RolloutHeld", false),
@@ -16,7 +16,7 @@ public enum EventReason {
     ROLLOUT_COMPLETE("RolloutComplete", false),
     /** The spec changed before the rollout was done. */
     ROLLOUT_SUPERSEDED("RolloutSuperseded", false),
-    /** A wave passed its deadline or a gate failed for good. */
+    /** A wave exceeded its deadline, or a gate failed permanently. */
     ROLLOUT_FAILED("RolloutFailed", true),
     /** After a failure nothing more is replaced until the spec changes. */
     ROLLOUT_PAUSED("RolloutPaused", true),
@@ -24,17 +24,17 @@ public enum EventReason {
     ROLLED_BACK("RolledBack", true),
     /** The stable revision could not be restored. */
     ROLLBACK_FAILED("RollbackFailed", true),
-    /** A container runs, and does not answer as a masternode does. */
+    /** A container is running, but does not respond like a masternode. */
     NOT_A_MASTERNODE("NotAMasternode", true),
-    /** maxUnavailable asks for more than quorum can spare. */
+    /** {@code maxUnavailable} exceeds the quorum's fault tolerance. */
     BUDGET_CLAMPED("BudgetClamped", true),
-    /** No masternode keeps the blocks that a new one begins with. */
+    /** Every pool prunes the old blocks that a new masternode would need. */
     HISTORY_PRUNED("HistoryPruned", true),
-    /** The chain counts one masternode more. */
+    /** A masternode was registered. */
     MASTERNODE_JOINED("MasternodeJoined", false),
-    /** The chain counts one masternode less. */
+    /** A masternode was deregistered. */
     MASTERNODE_LEFT("MasternodeLeft", false),
-    /** A standby of the network has got a vote. */
+    /** A standby of the network became a voter. */
     MASTERNODE_SEATED("MasternodeSeated", false),
     /** A voter of the network has lost its seat and is a standby. */
     MASTERNODE_UNSEATED("MasternodeUnseated", true),
@@ -44,21 +44,21 @@ public enum EventReason {
     ABSENT_VOTER_SEATED("AbsentVoterSeated", true),
     /** A masternode cannot be registered: there are no coins to lock. */
     COLLATERAL_MISSING("CollateralMissing", true),
-    /** The platform does not let a masternode be made. */
+    /** The platform refuses to create a masternode. */
     OBJECT_REFUSED("ObjectRefused", true),
-    /** Many masternodes are to leave, and a person has to confirm it first. */
+    /** A large scale-down needs confirmation. */
     UNCONFIRMED("Unconfirmed", true),
     /** Fewer masternodes are live than a block needs. */
     QUORUM_LOST("QuorumLost", true),
-    /** The network sleeps: all masternodes have stopped. */
+    /** The network is hibernated: all masternodes have stopped. */
     HIBERNATED("Hibernated", false),
-    /** The network has slept, and blocks come again. */
+    /** The network has resumed from hibernation. */
     AWAKE("Awake", false),
-    /** The connections with a peer keep ending within a minute. */
+    /** Connections to a peer keep dropping within a minute. */
     PEER_FLAPPING("PeerFlapping", true),
     /** Enough masternodes are live again. */
     QUORUM_REGAINED("QuorumRegained", false),
-    /** Blocks come, but some masternodes do not sign them. */
+    /** The chain advances, but some masternodes do not sign its blocks. */
     MEMBERS_SILENT("MembersSilent", true);
 
     private final String text;
@@ -74,7 +74,7 @@ public enum EventReason {
         return text;
     }
 
-    /** Whether a person may have to act; a Kubernetes event of type Warning. */
+    /** Whether manual action may be needed, which gives the Kubernetes event the type Warning. */
     public boolean isWarning() {
         return warning;
     }

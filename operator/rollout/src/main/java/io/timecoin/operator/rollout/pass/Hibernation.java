@@ -12,15 +12,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The sleep of a whole network, as {@code spec.hibernated} asks for it:
+ * Tracks the hibernation of a whole network ({@code spec.hibernated}) through its steps.
  *
  * <ol>
- *   <li>Stopping: all stop at once; no block depends on any of them.
- *   <li>Asleep: none runs. Rollouts and scaling stand still, and nobody is missed.
- *   <li>Waking: all start as they were, and blocks reach the present. Then everything goes on.
+ *   <li>Stopping: all masternodes are told to stop at the same time.
+ *   <li>Asleep: none is running. Rollouts and scaling are suspended, and no masternode counts as down.
+ *   <li>Waking: all start unchanged, and the chain catches up to the current slot. Then normal operation resumes.
  * </ol>
  *
- * The status that is stored says who sleeps; a platform keeps those stopped, and runs the others.
+ * <p>The stored status determines which masternodes the platform keeps stopped; it runs the others.
  */
 public final class Hibernation {
     private Hibernation() {}
@@ -37,7 +37,7 @@ public final class Hibernation {
                 .isPresent();
     }
 
-    /** Where the network stands after this look; nothing while it is awake. */
+    /** Returns the hibernation status after this observation; empty while the network is not hibernated or resuming. */
     static Optional<HibernationStatus> look(
             TimeNetworkSpec spec,
             Roster roster,
@@ -66,8 +66,8 @@ public final class Hibernation {
     }
 
     /**
-     * Whether all are live and the chain has reached the present, or nothing more is to be hoped for: then it is judged as
-     * any network is.
+     * Whether the resume is over: all masternodes are live and the chain has caught up, or the progress deadline has
+     * expired. The normal health checks apply from then on.
      */
     private static boolean isAwake(
             TimeNetworkSpec spec, Network network, ChainWatch chain, Instant since, Instant now) {

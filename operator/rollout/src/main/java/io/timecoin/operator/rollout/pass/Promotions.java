@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The annotation that promotes a rollout which holds at its canaries. Its value is the revision. The same revision can be rolled
- * out twice, so a value that is older than the rollout does not count, and a new one may add {@code @} and any text.
+ * Interprets the annotation that promotes a rollout held at its canaries. Its value is the revision. The same revision
+ * can be rolled out twice, so a value that predates the rollout is ignored, and a new one may add {@code @} and any
+ * text.
  */
 public final class Promotions {
     public static final String ANNOTATION = "time-coin.io/promote";

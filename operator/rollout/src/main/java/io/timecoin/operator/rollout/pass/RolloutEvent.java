@@ -1,8 +1,8 @@
 package io.timecoin.operator.rollout.pass;
 
 /**
- * One line for people about a decision.
+ * A human-readable event about a decision.
  *
- * @param message a sentence: what, which masternode, measured against wanted
+ * @param message one sentence with what happened, the masternode, and the measured and expected values
  */
 public record RolloutEvent(EventReason reason, String message) {}

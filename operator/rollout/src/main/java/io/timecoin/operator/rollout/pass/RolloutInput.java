@@ -31,14 +31,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * All that a decision looks at.
+ * Holds the immutable input of one reconcile.
  *
  * @param desired the revision that the spec asks for
- * @param network the masternodes that rollouts are about, and the chain as they see it
- * @param roster all of them, and who joins or leaves
- * @param previous the status as stored
- * @param hibernation where the network stands that sleeps or wakes up; nothing while it is awake
- * @param annotations of the network, such as {@link #CONFIRMED_SIZE}
+ * @param network the masternodes that rollouts cover, and their view of the chain
+ * @param roster all masternodes, including those that join or leave
+ * @param previous the stored status
+ * @param hibernation the hibernation step; empty unless the network is hibernating, hibernated or resuming
+ * @param annotations the network's annotations, such as {@link #CONFIRMED_SIZE}
  */
 public record RolloutInput(
         TimeNetworkSpec spec,
@@ -51,7 +51,7 @@ public record RolloutInput(
         Optional<HibernationStatus> hibernation,
         Map<String, String> annotations,
         Instant now) {
-    /** Annotation of a network: so many masternodes are meant, even if many have to leave for it. */
+    /** The TimeNetwork annotation that confirms the number of masternodes after a large scale-down. */
     public static final String CONFIRMED_SIZE = "time-coin.io/confirmed-masternodes";
 
     public static RolloutInput of(
@@ -104,8 +104,8 @@ public record RolloutInput(
     }
 
     /**
-     * What people are asked before masternodes leave: a list of pools that lost some by mistake takes more away than the
-     * quorum can spare at once.
+     * Returns the request to confirm a scale-down that removes more voters than the quorum can tolerate losing at once.
+     * This guards against pools that were dropped from the spec by mistake.
      */
     public Optional<String> question() {
         int wanted = spec.masternodes().stream().mapToInt(MasternodePool::replicas).sum();
@@ -140,7 +140,7 @@ public record RolloutInput(
         return new Quorum((int) Math.max(1, remaining + seated));
     }
 
-    /** What the decision looks at once this masternode has joined, left or been removed. */
+    /** Returns the input after this masternode has joined, left or been removed. */
     public RolloutInput after(Masternode changed) {
         return new RolloutInput(
                 spec,
@@ -155,7 +155,7 @@ public record RolloutInput(
                 now);
     }
 
-    /** Whether no masternode is to run. */
+    /** Whether all masternodes must be stopped. */
     public boolean isAsleep() {
         return hibernation.filter(sleep -> sleep.step() != HibernationStep.WAKING).isPresent();
     }
@@ -164,7 +164,6 @@ public record RolloutInput(
         return spec.chain().blockInterval().duration();
     }
 
-    /** Whether blocks have stopped. */
     public boolean isHalted() {
         return chain.liveness() == ChainLiveness.HALTED;
     }

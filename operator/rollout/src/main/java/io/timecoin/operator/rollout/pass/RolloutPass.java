@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * One pass of the decision core: what it looks at, where the rollouts of the network stand, and what came out of it so
- * far. It lives as long as the pass and belongs to one thread.
+ * Holds the state of one reconcile: its input, the rollout state, and the actions and events collected so far. It is
+ * not thread-safe.
  */
 public final class RolloutPass {
     private final RolloutInput input;
@@ -62,23 +62,23 @@ public final class RolloutPass {
         return rollout;
     }
 
-    /** The rollout that goes on until it ends. */
+    /** Returns the rollout in progress, if any. */
     public Optional<RolloutStatus> active() {
         return rollout.filter(last -> isActive(last.step()));
     }
 
-    /** The same, where there is one: what the states of a rollout look at. */
+    /** Returns the rollout in progress, which must exist. */
     public RolloutStatus current() {
         return active().orElseThrow(() -> new IllegalStateException("no rollout is in progress"));
     }
 
-    /** The rollout whose outcome still stands against the spec: in progress, or failed for the revision that it asks for. */
+    /** Returns the rollout in progress, or the last one if the desired revision has failed. */
     public Optional<RolloutStatus> standing() {
         boolean failed = failedRevision.filter(input.desired().id()::equals).isPresent();
         return rollout.filter(last -> failed || isActive(last.step()));
     }
 
-    /** Whether the spec asks for something that is neither there, nor on its way, nor known to fail. */
+    /** Whether the desired revision is not yet stable and assigned everywhere, and is not known to fail. */
     public boolean isRolloutDue() {
         String desired = input.desired().id();
         boolean failedBefore = failedRevision.filter(desired::equals).isPresent();
@@ -88,12 +88,12 @@ public final class RolloutPass {
         return !failedBefore && !(isStable && everywhere);
     }
 
-    /** The revision that the whole network ran last with every gate passed. */
+    /** Returns the last revision that passed every gate on the whole network. */
     public Optional<Revision> stable() {
         return stable;
     }
 
-    /** The revision that is not tried again. */
+    /** Returns the revision that failed and is not retried. */
     public Optional<String> failedRevision() {
         return failedRevision;
     }
@@ -103,7 +103,7 @@ public final class RolloutPass {
         return List.copyOf(history);
     }
 
-    /** Waves to come, while the spec holds them. */
+    /** Returns the pending waves while the rollout is suspended. */
     public List<List<String>> plan() {
         return plan;
     }
@@ -117,7 +117,7 @@ public final class RolloutPass {
         waitReason = reason;
     }
 
-    /** When a rollout that is due may begin, if it has to wait for that; for people. */
+    /** Returns the formatted opening time of the maintenance window, if a due rollout waits for it. */
     public Optional<String> opening() {
         return opening;
     }
@@ -126,7 +126,7 @@ public final class RolloutPass {
         opening = next;
     }
 
-    /** Who sleeps for itself after this pass. */
+    /** Returns the individually hibernated masternodes after this reconcile. */
     public Sleepers sleepers() {
         return sleepers;
     }
@@ -143,18 +143,18 @@ public final class RolloutPass {
         return events;
     }
 
-    /** What the gates said in this pass, if they were asked. */
+    /** Returns the gate results of this reconcile, if the gates were evaluated. */
     public Optional<GateReport> gates() {
         return gates;
     }
 
-    /** What the masternodes of the rollout shall run now: its revision, or the stable one once it is taken back. */
+    /** Returns the target revision: that of the rollout, or the stable one during a rollback. */
     public Revision target() {
         Revision revision = Revision.of(current().revision(), current().image());
         return isRollback() ? stable.orElse(revision) : revision;
     }
 
-    /** How wide the waves of the rollout may be. */
+    /** Returns the limits on the wave size. */
     public WaveLimits limits() {
         RolloutSpec spec = input.spec().rollout();
         RolloutStrategy strategy =
@@ -162,7 +162,6 @@ public final class RolloutPass {
         return isRollback() ? WaveLimits.ofRollback(strategy) : WaveLimits.of(spec, strategy);
     }
 
-    /** Whether the masternodes go back to the stable revision. */
     public boolean isRollback() {
         return switch (current().step()) {
             case ROLLING_BACK, FINAL_GATE_OF_ROLLBACK -> true;
@@ -185,7 +184,7 @@ public final class RolloutPass {
         rollout = rollout.map(last -> change.apply(last.toBuilder()).build());
     }
 
-    /** Ends the pass with the rollout waiting for something. */
+    /** Records what the rollout waits for, and ends the state transitions of this reconcile. */
     public Transition waitFor(String what) {
         return waitFor(what, WaitReason.IN_PROGRESS);
     }

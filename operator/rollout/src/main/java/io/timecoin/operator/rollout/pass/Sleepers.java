@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Masternodes that sleep for themselves, as {@code spec.hibernate} asks for it.
+ * Lists the masternodes that {@code spec.hibernate} hibernates individually.
  *
- * @param asleep they are stopped, or about to be
- * @param refused those that have to stay awake for now, and why; a part of a sentence
+ * @param asleep the masternodes that are stopped or stopping
+ * @param refused the masternodes that must keep running for now, each with the reason as a sentence fragment
  */
 public record Sleepers(List<String> asleep, Map<String, String> refused) {
     static final Sleepers NONE = new Sleepers(List.of(), Map.of());
@@ -16,7 +16,7 @@ public record Sleepers(List<String> asleep, Map<String, String> refused) {
         asleep = List.copyOf(asleep);
     }
 
-    /** Who stays awake for now, each with the reason. */
+    /** Returns a message for each masternode that must keep running. */
     public List<String> words() {
         return refused.entrySet().stream()
                 .map(one -> one.getKey() + " keeps running: " + one.getValue())

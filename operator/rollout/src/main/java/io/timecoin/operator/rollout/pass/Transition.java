@@ -1,32 +1,32 @@
 package io.timecoin.operator.rollout.pass;
 
-/** What follows from a look at a rollout in one of its states; {@link Rollout} carries it out. */
+/** The next move of the rollout state machine, which {@link Rollout} executes. */
 public sealed interface Transition {
 
-    /** Nothing more in this pass. */
+    /** Waits for the next reconcile. */
     record Wait() implements Transition {}
 
-    /** To look at the rollout in the state that it has now. */
+    /** Evaluates the rollout in its current step. */
     record Look() implements Transition {}
 
-    /** To name the masternodes that go next. */
+    /** Plans the next wave. */
     record NextWave() implements Transition {}
 
     /**
-     * To judge the whole network, for nobody is left to go.
+     * Enters the final gate, because no wave is left.
      *
-     * @param keepSamples whether the last wave was judged as the whole network is, so that its samples count
+     * @param keepSamples whether the last wave checked the whole network, so that its samples count
      */
     record ToFinalGate(boolean keepSamples) implements Transition {}
 
-    /** To end well: every gate holds for the whole network. */
+    /** Completes the rollout or rollback. */
     record Succeed() implements Transition {}
 
     /**
-     * To give up.
+     * Fails the rollout or rollback.
      *
-     * @param reason which gate, which masternode, measured against wanted
-     * @param onlyUnknown whether nothing is known to be wrong: the operator just could not see
+     * @param reason the gate, the masternode, and the measured and expected values
+     * @param onlyUnknown whether no fault is known, and the operator only could not observe the masternodes
      */
     record Fail(String reason, boolean onlyUnknown) implements Transition {
         public Fail(String reason) {

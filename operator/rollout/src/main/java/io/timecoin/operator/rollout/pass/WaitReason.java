@@ -1,10 +1,10 @@
 package io.timecoin.operator.rollout.pass;
 
-/** What kind of thing a rollout waits for. */
+/** Classifies what a rollout waits for. */
 public enum WaitReason {
-    /** What every rollout waits for: budget, restarts, gates. */
+    /** The normal case: the disruption budget, restarts or gates. */
     IN_PROGRESS,
-    /** Masternodes may not be replaced now. */
+    /** The maintenance window is closed. */
     OUTSIDE_WINDOW,
     /** The canaries run for {@code rollout.soak}. */
     SOAKING,
@@ -14,6 +14,6 @@ public enum WaitReason {
     MASTERNODES_DOWN,
     /** The chain had halted before the rollout, and lacks voters that no rollout brings back. */
     QUORUM_LOST,
-    /** What runs does not seem to be a masternode. */
+    /** A container does not appear to run a masternode. */
     NOT_A_MASTERNODE
 }

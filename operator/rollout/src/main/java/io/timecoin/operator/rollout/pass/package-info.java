@@ -1,4 +1,4 @@
-/** One reconcile pass: its input, its working state, and the actions and events that it collects. */
+/** Contains the input, working state, safety checks, actions and events of one reconcile. */
 @NullMarked
 package io.timecoin.operator.rollout.pass;
 

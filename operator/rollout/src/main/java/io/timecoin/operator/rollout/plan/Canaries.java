@@ -5,11 +5,11 @@ import io.timecoin.operator.rollout.network.Network;
 import java.util.List;
 
 /**
- * The nodes that count as canaries of a revision: the voters that it restarts, or all such nodes if it restarts no voter. A pool
- * that runs alike without a restart has tried nothing.
+ * Identifies the canaries of a revision: the voters that it restarts, or all restarted nodes if none is a voter. A pool
+ * that needs no restart has not tested the revision.
  *
- * @param upgraded those that have been restarted
- * @param left those that are still to be restarted
+ * @param upgraded the canaries that have been restarted
+ * @param left the candidates that are still to be restarted
  */
 public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
     public Canaries {
@@ -28,7 +28,7 @@ public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
                 counted.stream().filter(one -> !one.isAssigned(target)).toList());
     }
 
-    /** Whether a node has this very revision, and not one that runs alike. */
+    /** Whether a node runs exactly this revision, rather than an equivalent one. */
     public static boolean wasRestartedFor(Masternode masternode, String target) {
         return !masternode.asleep()
                 && masternode.isAssigned(target)

@@ -16,22 +16,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Which masternodes go together, and in which order (rollouts.md, Waves).
+ * Groups the masternodes into ordered waves (rollouts.md, Waves).
  *
  * <ol>
- *   <li>AllAtOnce: everything that is left, together.
- *   <li>Masternodes whose replacement costs the quorum nothing go first, besides the width of the wave.
- *   <li>Ready nodes of tier None serve clients, and have a budget of their own: half of them in a wave, or one in a wave of
- *       canaries. The last one that is ready waits for those that are not.
- *   <li>The budget is n − q − down, which is the number of live masternodes beyond q. Without budget no live masternode
- *       goes.
- *   <li>The width is min(maxUnavailable, max(1, budget − reserve)); until the canaries are upgraded, no more than are
- *       still missing.
- *   <li>Pools go from the lowest tier to the highest. Where the lowest tier that is left can fill a wave from one zone,
- *       the wave stays within that zone: a zone that fails meanwhile costs nothing more.
+ *   <li>With AllAtOnce, all remaining masternodes form one wave.
+ *   <li>Masternodes whose replacement costs the quorum nothing go first, and do not count toward the wave's width.
+ *   <li>Ready nodes of tier None serve clients, and have their own budget: half of them per wave, or one in a canary
+ *       wave. The last ready one waits for the others to become ready.
+ *   <li>The budget is n − q − down, the number of live voters beyond q. Without budget no live voter restarts.
+ *   <li>The width is min(maxUnavailable, max(1, budget − reserve)), and at most the number of missing canaries until
+ *       those are upgraded.
+ *   <li>Pools go from the lowest tier to the highest. If the lowest remaining tier can fill a wave from one zone, the
+ *       wave stays in that zone, so that a simultaneous failure of the zone costs less.
  * </ol>
  *
- * Only the first wave counts; those after it show people what to expect if every wave comes back.
+ * <p>Only the first wave is executed; the later ones are a forecast that assumes every wave succeeds.
  */
 public final class Planner {
     private final Quorum quorum;
@@ -47,15 +46,15 @@ public final class Planner {
     }
 
     /**
-     * The waves that bring a network to a revision; no wave if it is there, an empty first wave if none can go now.
+     * Plans the waves to a revision: none if it is assigned everywhere, and an empty first one if nothing may restart.
      *
-     * @param target id of the revision
+     * @param target the ID of the revision
      */
     public static List<List<String>> plan(Network network, String target, WaveLimits limits) {
         return plan(network, target, limits, network.live(), network::isFreeToReplace);
     }
 
-    /** The same for a network that is down, once all of its masternodes are live again. */
+    /** Plans the waves for a stopped network, assuming that all of its masternodes are live again. */
     public static List<List<String>> planOnceLive(
             Network network, String target, WaveLimits limits) {
         return plan(network, target, limits, network.quorum().members(), _ -> false);
@@ -119,7 +118,7 @@ public final class Planner {
         return masternode.tier() == Tier.NONE && masternode.ready();
     }
 
-    /** One ready node stays. The last one goes only if the wave replaces no other that could take over. */
+    /** Keeps one RPC node ready. The last one restarts only if the wave replaces no other that could take over. */
     private static int rpcBudget(Network network, List<Masternode> left) {
         int ready = network.masternodes(Planner::servesClients).size();
         boolean othersReturn =
@@ -142,7 +141,7 @@ public final class Planner {
         return missingCanaries > 0 ? Math.min(width, missingCanaries) : width;
     }
 
-    /** Takes the next masternodes out of those that are left. */
+    /** Removes the next wave from the remaining masternodes and returns it. */
     private static List<String> take(SequencedMap<String, Masternode> left, int width) {
         List<String> wave = fromOneZone(left, width);
         if (wave.isEmpty()) {
@@ -152,7 +151,7 @@ public final class Planner {
         return wave;
     }
 
-    /** A wave of this width from one zone of the lowest tier, or nothing if no zone has so many. */
+    /** Returns a wave of this width from one zone of the lowest tier; empty if no zone has enough masternodes. */
     private static List<String> fromOneZone(SequencedMap<String, Masternode> left, int width) {
         Map<String, List<String>> zones = new LinkedHashMap<>();
         for (Masternode masternode : left.values()) {

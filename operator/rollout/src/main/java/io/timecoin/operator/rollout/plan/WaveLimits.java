@@ -7,10 +7,10 @@ import io.timecoin.operator.rollout.network.Quorum;
 import java.util.Optional;
 
 /**
- * How wide people let a wave be.
+ * Holds the configured limits on the size of a wave.
  *
- * @param reserve masternodes kept back for an unrelated failure; by default none while quorum can spare few
- * @param canary masternodes that go before the first wave
+ * @param reserve budget kept for an unrelated failure; by default none while the fault tolerance is low
+ * @param canary the number of masternodes that are upgraded before all others
  */
 public record WaveLimits(
         RolloutStrategy strategy,
@@ -18,7 +18,7 @@ public record WaveLimits(
         Optional<Integer> reserve,
         int canary) {
 
-    /** From this many that quorum can spare (n ≥ 18) one is kept back. */
+    /** From this fault tolerance on (n ≥ 18), the default reserve is one. */
     private static final int SPARE_WITH_RESERVE = 6;
 
     /** The limits of a spec, with the strategy that is in use. */
@@ -30,21 +30,21 @@ public record WaveLimits(
                 spec.canary());
     }
 
-    /** Back to what worked: as wide as quorum allows. */
+    /** Returns the limits of a rollback, whose waves are as wide as the quorum allows. */
     public static WaveLimits ofRollback(RolloutStrategy strategy) {
         return new WaveLimits(strategy, new MaxUnavailable.Quorum(), Optional.of(0), 0);
     }
 
-    /** Whether people ask for more than quorum can spare, so that the width is clamped. */
+    /** Whether {@code maxUnavailable} exceeds the fault tolerance, so that the width is clamped. */
     public boolean exceeds(Quorum quorum, int own) {
         return !(maxUnavailable instanceof MaxUnavailable.Quorum)
                 && maxUnavailable.limit(own) > quorum.spare();
     }
 
     /**
-     * How many live masternodes a wave takes: min(maxUnavailable, max(1, budget − reserve)), or none without budget.
+     * Returns how many live voters a wave restarts: min(maxUnavailable, max(1, budget − reserve)), or 0 without budget.
      *
-     * @param own how many masternodes there are here, of which maxUnavailable may be a share
+     * @param own the number of own masternodes, of which maxUnavailable may be a percentage
      * @param budget n − q − down
      */
     int width(Quorum quorum, int own, int budget) {

@@ -1,4 +1,4 @@
-/** Which masternodes go together, and in which order. */
+/** Plans which masternodes restart together, and in which order. */
 @NullMarked
 package io.timecoin.operator.rollout.plan;
 

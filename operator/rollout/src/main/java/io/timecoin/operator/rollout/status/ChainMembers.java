@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All voters of the chain, one's own and those of others. */
+/** Lists the voters of all owners in {@code status.chain}. */
 final class ChainMembers {
-    /** Larger chains list only the masternodes with something to tell, so that status stays readable and small. */
+    /** Larger chains list only the voters with a problem, so that the status stays readable and small. */
     private static final int LISTED = 60;
 
-    /** Lines at most, whatever happens: some 20 kB. */
+    /** The hard limit on entries, about 20 kB. */
     private static final int MOST = 100;
 
-    /** A masternode before it is known who runs the newest version. */
+    /** An observed voter, before its version is compared with the newest one. */
     private record Seen(
             String nodeId,
             String name,
@@ -55,7 +55,7 @@ final class ChainMembers {
     private ChainMembers() {}
 
     /**
-     * The chain with its masternodes; as they were known while no node answers.
+     * Adds the voters to the chain status, or keeps the stored ones while no node responds.
      *
      * @param endorsed the node IDs of {@code spec.endorse}
      */
@@ -96,7 +96,7 @@ final class ChainMembers {
                         SeatListing.of(network, endorsed).orElse(null));
     }
 
-    /** As the node tells them that is furthest: those of an earlier release know of none to come. */
+    /** Uses the node with the newest rule sets, because older releases do not know of upcoming ones. */
     private static RulesStatus rules(Network network, List<Seen> all) {
         NodeStatus.Rules rules =
                 network.masternodes().stream()

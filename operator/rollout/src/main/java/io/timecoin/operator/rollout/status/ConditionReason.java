@@ -1,10 +1,10 @@
 package io.timecoin.operator.rollout.status;
 
-/** Why a condition is as it is. */
+/** Lists the reasons of the TimeNetwork conditions. */
 enum ConditionReason {
     /** Nothing is wrong. */
     AS_EXPECTED("AsExpected"),
-    /** Nobody answers, so it cannot be told. */
+    /** The state is unknown, because masternodes do not respond. */
     NO_ANSWER("NoAnswer"),
     /** The network starts for the first time. */
     BOOTSTRAPPING("Bootstrapping"),
@@ -14,39 +14,39 @@ enum ConditionReason {
     BLOCKS_STOPPED("BlocksStopped"),
     /** The newest block has a slot in the future, because clocks were ahead. */
     CHAIN_AHEAD_OF_CLOCK("ChainAheadOfClock"),
-    /** Blocks come, but some masternodes do not sign them. */
+    /** The chain advances, but some masternodes do not sign its blocks. */
     MEMBERS_SILENT("MembersSilent"),
-    /** Fewer masternodes approve payments than make one final. */
+    /** Fewer masternodes approve payments than finality needs. */
     PAYMENTS_STOPPED("PaymentsStopped"),
     /** Pairs of masternodes without a connection, or with more than one. */
     CONNECTIONS_MISSING("ConnectionsMissing"),
-    /** The masternodes are connected, but the connections with some peer keep ending within a minute. */
+    /** The masternodes are connected, but connections to some peer keep dropping within a minute. */
     PEER_FLAPPING("PeerFlapping"),
-    /** A masternode signs nothing more. */
+    /** A masternode has halted and no longer signs. */
     MASTERNODES_HALTED("MasternodesHalted"),
-    /** The network sleeps, as its spec asks. */
+    /** The network is hibernated, as its spec asks. */
     HIBERNATED("Hibernated"),
-    /** A masternode that is to sleep has to stay awake for now, or does not exist. */
+    /** A masternode in {@code spec.hibernate} must keep running for now, or does not exist. */
     CANNOT_SLEEP("CannotSleep"),
-    /** The network has slept; masternodes start, and blocks reach the present. */
+    /** The network is resuming from hibernation: masternodes start, and the chain catches up. */
     WAKING("Waking"),
     /** Masternodes report different versions. */
     VERSION_SKEW("VersionSkew"),
-    /** The masternodes of the waves go one after the other. */
+    /** A rollout is in progress. */
     IN_PROGRESS("InProgress"),
-    /** A container runs, and does not answer as a masternode does. */
+    /** A container is running, but does not respond like a masternode. */
     NOT_A_MASTERNODE("NotAMasternode"),
-    /** All are judged but those that were down before. */
+    /** Masternodes are down; a rollout waits only for those that were down before it began. */
     MASTERNODES_DOWN("MasternodesDown"),
     /** A change waits for {@code rollout.paused}, or a failure for a change of the spec. */
     PAUSED("Paused"),
-    /** The change failed and was taken back. */
+    /** The rollout failed and was rolled back. */
     ROLLED_BACK("RolledBack"),
-    /** The change failed and could not be taken back. */
+    /** The rollout failed and could not be rolled back. */
     FAILED("Failed"),
-    /** The platform does not let a masternode be made. */
+    /** The platform refuses to create a masternode. */
     OBJECT_REFUSED("ObjectRefused"),
-    /** A change waits until masternodes may be replaced. */
+    /** A rollout waits for the maintenance window. */
     OUTSIDE_WINDOW("OutsideWindow"),
     /** A rollout holds at its canaries for {@code rollout.soak}. */
     SOAKING("Soaking"),
@@ -56,7 +56,7 @@ enum ConditionReason {
     SCALING("Scaling"),
     /** A masternode cannot be registered: there are no coins to lock. */
     COLLATERAL_MISSING("CollateralMissing"),
-    /** More masternodes would leave than the quorum can spare at once, and nobody has confirmed that. */
+    /** A scale-down would remove more voters than the quorum can tolerate losing at once, and is not confirmed. */
     UNCONFIRMED("Unconfirmed"),
     /** A standby of the network needs the endorsement of other owners. */
     ENDORSEMENT_MISSING("EndorsementMissing"),
@@ -72,9 +72,9 @@ enum ConditionReason {
     ABSENT_VOTER_SEATED("AbsentVoterSeated"),
     /** No masternode of the network is registered, as {@code spec.deregistered} asks, and the chain has their locks. */
     DEREGISTERED("Deregistered"),
-    /** The chain cannot go on without the masternodes that {@code spec.deregistered} would take away. */
+    /** The chain cannot continue without the masternodes that would leave. */
     LEAVE_REFUSED("LeaveRefused"),
-    /** The genesis lets no such masternode join or leave. */
+    /** The admission rule of the genesis does not let such a masternode join or leave. */
     ADMISSION_CLOSED("AdmissionClosed");
 
     private final String text;

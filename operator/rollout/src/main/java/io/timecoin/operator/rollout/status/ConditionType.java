@@ -1,14 +1,14 @@
 package io.timecoin.operator.rollout.status;
 
-/** The conditions of a network, in the order in which status lists them. */
+/** Lists the TimeNetwork conditions, in the order of the status. */
 enum ConditionType {
     /** Enough masternodes are live for blocks to be decided. */
     READY("Ready"),
     /** Every pair of masternodes holds exactly one connection. */
     HANDSHAKES_HEALTHY("HandshakesHealthy"),
-    /** The head moves. */
+    /** The chain height increases. */
     BLOCKS_ADVANCING("BlocksAdvancing"),
-    /** So many masternodes approve payments that these become final. */
+    /** Enough masternodes approve payments for them to become final. */
     PAYMENTS_FINAL("PaymentsFinal"),
     /** All masternodes report one version. */
     VERSIONS_MATCH("VersionsMatch"),
@@ -20,9 +20,9 @@ enum ConditionType {
     SEATED("Seated"),
     /** The seats tolerate a faulty voter; only on an open chain under rule set 3. */
     FAULT_TOLERANT("FaultTolerant"),
-    /** Those that {@code spec.hibernate} names sleep; only there while it names any. */
+    /** The masternodes in {@code spec.hibernate} are hibernated; present only while it lists any. */
     HIBERNATED("Hibernated"),
-    /** Something needs a person. */
+    /** Manual action is needed. */
     DEGRADED("Degraded");
 
     private final String text;

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Connections counted by pairs. A pair is connected when every one of the two that answers says so.
+ * Counts the connections between pairs of masternodes. A pair is connected if each side that responds reports it.
  *
- * @param missing pairs without a connection, in words
+ * @param missing descriptions of the unconnected pairs
  */
 record ConnectionMatrix(ConnectionCounts counts, List<String> missing) {
-    /** Pairs that the status names: a few kilobytes at most, whatever the network has lost. */
+    /** The most pairs that the status lists, which limits it to a few kilobytes. */
     private static final int LISTED = 100;
 
     static ConnectionMatrix of(Network network) {

@@ -6,7 +6,7 @@ import io.timecoin.operator.rollout.pass.RolloutInput;
 import io.timecoin.operator.rollout.text.Words;
 import java.util.Optional;
 
-/** The condition {@code Scaled} under {@code spec.deregistered}, when it is refused or no masternode is on its way out. */
+/** Evaluates {@code Scaled} under {@code spec.deregistered}, when that is refused or no masternode is leaving. */
 final class DepartureFindings {
 
     private DepartureFindings() {}

@@ -9,33 +9,33 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is said of a network: the one place where conditions are made.
+ * Holds the result of evaluating one condition, and is the only place that builds a Kubernetes condition.
  *
- * @param type of the condition
+ * @param type the condition type
  * @param status True, False or Unknown
  * @param reason in CamelCase
- * @param message what, which object, measured against wanted, and what to do
+ * @param message the problem, the object, the measured and expected values, and what to do
  */
 public record Finding(String type, String status, String reason, String message) {
 
-    /** Something that is so, or is not. */
+    /** Creates a result whose status is True or False. */
     public Finding(String type, boolean holds, String reason, String message) {
         this(type, holds ? "True" : "False", reason, message);
     }
 
-    /** The condition as it was stored before. */
+    /** Returns the stored condition of this type. */
     private Optional<Condition> in(TimeNetworkStatus previous) {
         return previous.conditions().stream()
                 .filter(known -> known.getType().equals(type))
                 .findFirst();
     }
 
-    /** Whether another reason was told before, or none. */
+    /** Whether the stored condition is absent or has another reason. */
     public boolean isNewIn(TimeNetworkStatus previous) {
         return in(previous).filter(known -> known.getReason().equals(reason)).isEmpty();
     }
 
-    /** The condition; its transition time moves only when its status does, by the conventions of Kubernetes. */
+    /** Builds the condition. By Kubernetes convention, its transition time changes only with its status. */
     public Condition condition(TimeNetworkStatus previous, @Nullable Long generation, Instant now) {
         String since =
                 in(previous)

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the conditions say, one method each. */
+/** Evaluates the TimeNetwork conditions, with one method for each. */
 final class Findings {
     private final RolloutPass pass;
     private final Network network;
@@ -113,9 +113,7 @@ final class Findings {
         }
     }
 
-    /**
-     * Without the height of a chain that moves: status tells it, and a condition that moves along is stored each time.
-     */
+    /** The message omits the height of an advancing chain, or the condition would be rewritten for every block. */
     private void blocksAdvancing() {
         ConditionType type = ConditionType.BLOCKS_ADVANCING;
         List<String> silent = Members.silent(network, pass.input().blockInterval());
@@ -190,7 +188,7 @@ final class Findings {
         }
     }
 
-    /** Masternodes that report another version than the tag of the image that they run. */
+    /** Describes the masternodes whose reported version does not match the tag of their image. */
     private List<String> ofAnotherImage() {
         return network.masternodes().stream()
                 .flatMap(masternode ->
@@ -348,7 +346,7 @@ final class Findings {
         return network.masternodes(one -> one.pool().equals(pool.name())).size();
     }
 
-    /** Why the genesis lets a pool be no larger or smaller than it is. */
+    /** Explains why the admission rule prevents a pool from reaching its replica count. */
     private Optional<String> refusal() {
         return pass.input().spec().masternodes().stream()
                 .filter(pool -> size(pool) != pool.replicas())
@@ -361,7 +359,7 @@ final class Findings {
                 .findFirst();
     }
 
-    /** Masternodes that the platform does not let be made, in its words. */
+    /** Returns the masternodes that the platform refuses to create, each with the platform's message. */
     private List<String> refused() {
         return pass.input().roster().all().stream()
                 .flatMap(one ->

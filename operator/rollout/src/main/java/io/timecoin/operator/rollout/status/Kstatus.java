@@ -10,21 +10,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The conditions {@code Reconciling} and {@code Stalled}, which kstatus and so Flux read. They summarize the other
- * conditions. By the convention of kstatus each is present only while it is true, and never both.
+ * Adds the {@code Reconciling} and {@code Stalled} conditions, which kstatus and therefore Flux read. They summarize
+ * the other conditions. By kstatus convention each is present only while it is true, and never both.
  */
 public final class Kstatus {
     static final String RECONCILING = "Reconciling";
     static final String STALLED = "Stalled";
 
-    /** Reasons of {@code Degraded} that a pipeline need not fail for: the chain goes on, or they pass by themselves. */
+    /** Reasons of {@code Degraded} that need not fail a pipeline: the chain continues, or they are transient. */
     private static final Set<String> TOLERATED =
             Set.of(
                     ConditionReason.MASTERNODES_DOWN.text(),
                     ConditionReason.MASTERNODES_HALTED.text(),
                     "PredecessorGoing");
 
-    /** Reasons for which a rollout or scaling stays unfinished until a person acts. */
+    /** Reasons for which a rollout or scaling stays unfinished without manual action. */
     private static final Set<String> DEAD_ENDS =
             Stream.of(
                             ConditionReason.ROLLED_BACK,
@@ -39,9 +39,9 @@ public final class Kstatus {
     private Kstatus() {}
 
     /**
-     * The status with the summary of its conditions, in place of any that it had.
+     * Returns the status with a new summary condition, which replaces any existing one.
      *
-     * @param previous the stored status, which tells since when the summary holds
+     * @param previous the stored status, which supplies the summary's transition time
      */
     public static TimeNetworkStatus addTo(
             TimeNetworkStatus status, TimeNetworkStatus previous, Instant now) {

@@ -6,11 +6,11 @@ import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import java.util.Optional;
 
-/** What a masternode is doing, the same on both platforms. */
+/** Derives the {@link MemberState} of a masternode, identically on both platforms. */
 public final class MemberStates {
     private MemberStates() {}
 
-    /** Its state; empty while it does not answer. */
+    /** Returns the masternode's state; empty while it does not respond. */
     public static Optional<MemberState> of(Network network, Masternode masternode) {
         return network.answer(masternode).map(status -> of(network, status));
     }

@@ -13,17 +13,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The masternodes, one line each. */
+/** Builds {@code status.members}, and finds masternodes that are silent, halted or not approving payments. */
 final class Members {
-    /** Larger networks list only the masternodes with something wrong, so that status stays readable and small. */
+    /** Larger networks list only the masternodes with a problem, so that the status stays readable and small. */
     private static final int LISTED = 60;
 
-    /** So many blocks without a signature and a live masternode is silent, not merely slow. */
+    /** After this many blocks without a signature, a live masternode counts as silent rather than slow. */
     private static final int SILENT_BLOCKS = 10;
 
     private Members() {}
 
-    /** The lines of status. */
+    /** Returns the entries of {@code status.members}. */
     static List<MemberStatus> of(Network network, String revision, Duration interval) {
         boolean all = network.masternodes().size() <= LISTED;
         return network.masternodes(one -> all || !isFine(network, one, revision, interval)).stream()
@@ -32,9 +32,9 @@ final class Members {
     }
 
     /**
-     * Live masternodes that sign nothing although blocks come.
+     * Returns the live masternodes that sign no blocks although the chain advances.
      *
-     * @param interval between blocks
+     * @param interval the block interval
      */
     static List<String> silent(Network network, Duration interval) {
         return network
@@ -44,7 +44,7 @@ final class Members {
                 .toList();
     }
 
-    /** Whether too few masternodes approve payments, however well those do that the operator cannot ask. */
+    /** Whether too few voters approve payments, even if all that the operator cannot poll do. */
     static boolean lackApprovers(Network network) {
         long notAsked =
                 network.count(Standing.UNKNOWN)
@@ -52,7 +52,7 @@ final class Members {
         return approving(network) + notAsked < network.quorum().votes();
     }
 
-    /** The masternodes that sign nothing more, each with its reason. */
+    /** Returns the halted masternodes, each with its reason. */
     static List<String> halted(Network network) {
         return network.masternodes().stream()
                 .flatMap(one ->
@@ -64,7 +64,7 @@ final class Members {
                 .toList();
     }
 
-    /** The peers whose connections keep ending young; without counts, which would change the status with each one. */
+    /** Returns the peers whose connections keep dropping. Counts are omitted: each would change the status. */
     static List<String> flapping(Network network) {
         return network.masternodes().stream()
                 .flatMap(one -> network.answer(one).stream())
@@ -78,7 +78,7 @@ final class Members {
                 .toList();
     }
 
-    /** Who approves no payments, and why. */
+    /** Describes how many voters approve payments, and why the others do not. */
     static String approvers(Network network) {
         List<String> others =
                 network.masternodes(network::isCounted).stream()
@@ -104,7 +104,7 @@ final class Members {
                 .count();
     }
 
-    /** Why a masternode approves no payments: as it says itself, or as its probes show. */
+    /** Returns why a masternode approves no payments, from its own report or from missing probes. */
     private static Optional<String> obstacle(Network network, NodeStatus answer) {
         if (!answer.payments().approves()) {
             return Optional.of(answer.payments().reason());
@@ -124,7 +124,7 @@ final class Members {
                 && !isSilent(network, masternode, interval);
     }
 
-    /** Nodes forget with a restart what others signed: who has just begun was not seen, and has not seen. */
+    /** A restart clears a node's record of signatures, so both the masternode and a witness need enough uptime. */
     private static boolean isSilent(Network network, Masternode masternode, Duration interval) {
         Duration enough = interval.multipliedBy(SILENT_BLOCKS + 1L);
         return network.isCounted(masternode)

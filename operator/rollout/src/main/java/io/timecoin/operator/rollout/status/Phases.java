@@ -10,7 +10,7 @@ import io.timecoin.operator.rollout.pass.RolloutPass;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Where a network stands, in one word and in a short phrase. */
+/** Derives {@code status.phase} and the short summaries of a rollout and of scaling. */
 final class Phases {
     private Phases() {}
 
@@ -55,7 +55,7 @@ final class Phases {
         return pass.input().isHalted() ? Phase.DEGRADED : Phase.RUNNING;
     }
 
-    /** The rollout in short, as a column shows it. */
+    /** Summarizes the rollout for a table column. */
     static String summary(RolloutStatus rollout) {
         return switch (rollout.step()) {
             case UPGRADING ->
@@ -74,7 +74,7 @@ final class Phases {
         };
     }
 
-    /** What is being done about a masternode that joins or leaves, and what it waits for. */
+    /** Summarizes the scaling step and what it waits for. */
     static String summary(ScalingStatus scaling) {
         String what =
                 switch (scaling.step()) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The conditions {@code Seated} and {@code FaultTolerant}, which an open chain has under rule set 3. */
+/** Evaluates the {@code Seated} and {@code FaultTolerant} conditions, which an open chain has under rule set 3. */
 final class SeatFindings {
     /** Node IDs in a command; the next ones appear when these are endorsed. About 1 kB. */
     private static final int IDS_IN_COMMAND = 16;
@@ -36,7 +36,7 @@ final class SeatFindings {
         }
     }
 
-    /** What {@code Scaled} waits for once all are registered. */
+    /** Describes the seats that {@code Scaled} waits for once all masternodes are registered. */
     static Optional<String> awaited(Network network) {
         return Optional.of(network.awaitedSeats())
                 .filter(standbys -> !standbys.isEmpty())

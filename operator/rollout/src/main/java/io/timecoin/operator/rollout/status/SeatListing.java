@@ -53,7 +53,7 @@ final class SeatListing {
                         all.stream().limit(MAX_STANDBYS).toList()));
     }
 
-    /** @param own names of the network's standbys, by node ID */
+    /** Builds one entry; {@code own} maps the node IDs of the network's standbys to their names. */
     private static StandbyStatus line(
             Network network,
             Seats.Standby standby,

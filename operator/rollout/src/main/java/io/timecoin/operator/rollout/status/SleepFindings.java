@@ -5,11 +5,11 @@ import io.timecoin.operator.rollout.pass.Sleepers;
 import io.timecoin.operator.rollout.text.Words;
 import java.util.List;
 
-/** What the conditions say of a network that sleeps, and of single masternodes that do. */
+/** Evaluates the conditions of a hibernated network and of individually hibernated masternodes. */
 final class SleepFindings {
     private SleepFindings() {}
 
-    /** In place of all that is said of masternodes that run. */
+    /** Adds the conditions that replace the health conditions of a running network. */
     static void ofNetwork(RolloutPass pass, Conditions conditions) {
         ConditionReason reason = ConditionReason.HIBERNATED;
         long running =
@@ -32,7 +32,7 @@ final class SleepFindings {
         conditions.unknown(ConditionType.VERSIONS_MATCH, reason, asked);
     }
 
-    /** Nothing where none is to sleep. */
+    /** Adds the {@code Hibernated} condition, unless {@code spec.hibernate} is empty. */
     static void ofMasternodes(Sleepers sleepers, Conditions conditions) {
         List<String> refused = sleepers.words();
         if (!refused.isEmpty()) {

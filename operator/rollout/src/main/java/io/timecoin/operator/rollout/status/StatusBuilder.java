@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what was seen and where the rollouts stand. Seen twice, it is equal. */
+/** Builds the status from the observation and the rollout state. The same input gives an equal status. */
 public final class StatusBuilder {
     private StatusBuilder() {}
 
     /**
-     * The whole status.
+     * Builds the whole status.
      *
-     * @param scaling the masternode that joins or leaves now
-     * @param generation of the spec that was looked at
+     * @param scaling the masternode that is joining or leaving
+     * @param generation the observed generation of the spec
      */
     public static TimeNetworkStatus build(
             RolloutPass pass, Optional<ScalingStatus> scaling, @Nullable Long generation) {
@@ -67,7 +67,7 @@ public final class StatusBuilder {
         return Kstatus.addTo(status, pass.input().previous(), pass.input().now());
     }
 
-    /** What its nodes report; while none of them answers, what the tag says. */
+    /** Returns the version that the revision's nodes report, or the image tag while none responds. */
     private static String version(Network network, Revision revision) {
         return network.masternodes(one -> one.runs(revision.id())).stream()
                 .flatMap(one -> network.answer(one).stream())

@@ -4,14 +4,14 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.util.List;
 
-/** The conditions that a person should know of. */
+/** Selects the conditions that need a user's attention. */
 public final class Troubles {
-    /** False on every cluster of one node, where nobody can change it. */
+    /** Ignored, because it is always false on a single-node cluster. */
     private static final String SPREAD = "MasternodesSpread";
 
     private Troubles() {}
 
-    /** Those that are not as they should be, in the order of the status. */
+    /** Returns the unhealthy conditions, in the order of the status. */
     public static List<Condition> of(TimeNetworkStatus status) {
         return status.conditions().stream().filter(condition -> !isFine(condition)).toList();
     }

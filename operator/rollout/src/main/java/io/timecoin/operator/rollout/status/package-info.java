@@ -1,4 +1,4 @@
-/** The status of a network in words and numbers. */
+/** Builds the status of a network: its phase, members and conditions. */
 @NullMarked
 package io.timecoin.operator.rollout.status;
 

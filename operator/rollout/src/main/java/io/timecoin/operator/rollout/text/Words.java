@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Values as messages for people write them. */
+/** Formats values for human-readable messages. */
 public final class Words {
-    /** Names in a message; the rest is counted. */
+    /** The most names that a message lists; the rest are counted. */
     private static final int FEW = 5;
 
-    /** Digits that tell blocks apart at a glance. */
+    /** The length of an abbreviated hash. */
     private static final int SHORT_HASH = 8;
 
     private Words() {}
 
-    /** Names with commas, the first few of them. */
+    /** Joins the first few names with commas, and counts the rest. */
     public static String few(List<String> names) {
         String shown = names.stream().limit(FEW).collect(Collectors.joining(", "));
         return names.size() <= FEW ? shown : shown + " and " + (names.size() - FEW) + " more";
     }
 
-    /** A duration in seconds with one digit, or in minutes and seconds from two minutes. */
+    /** Formats a duration in seconds with one decimal, or from two minutes on in minutes and seconds. */
     public static String of(Duration duration) {
         if (duration.toSeconds() >= 120) {
             return duration.toMinutes() + "m" + duration.toSecondsPart() + "s";
@@ -30,7 +30,7 @@ public final class Words {
         return String.format(Locale.ROOT, "%.1fs", duration.toMillis() / 1_000.0);
     }
 
-    /** The network as nodes name it. */
+    /** Returns the network name that nodes use. */
     public static String of(ChainNetwork network) {
         return switch (network) {
             case TESTNET -> "Testnet";

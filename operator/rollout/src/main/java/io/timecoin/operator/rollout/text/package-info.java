@@ -1,4 +1,4 @@
-/** Wording that conditions, events and gate reports share. */
+/** Formats the text that conditions, events and gate reports share. */
 @NullMarked
 package io.timecoin.operator.rollout.text;
 
