@@ -3,9 +3,9 @@ package io.timecoin.tools.bench;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The figure that a measure aims at.
+ * Defines the target value of a benchmark metric.
  *
- * @param bound whether a good figure is at most or at least the value; none for what only explains other figures
+ * @param bound whether the value is an upper or a lower bound; none for informational metrics
  */
 record Aim(@JsonProperty Bound bound, @JsonProperty double value) {
     enum Bound {
@@ -32,7 +32,7 @@ record Aim(@JsonProperty Bound bound, @JsonProperty double value) {
         return new Aim(Bound.NONE, 0);
     }
 
-    /** What people read, such as {@code ≤ 15 s}. */
+    /** Formats the target for display, such as {@code ≤ 15 s}. */
     String text(String unit) {
         return bound == Bound.NONE
                 ? bound.sign()

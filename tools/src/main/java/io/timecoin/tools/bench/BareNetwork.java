@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Four masternodes of a network of their own, all connected, that nothing supervises; closing ends them. */
+/** Runs a private, fully connected network of four unsupervised masternodes. Closing it stops them. */
 final class BareNetwork implements AutoCloseable {
     private static final int MASTERNODES = 4;
     private static final Duration CONNECTED = Duration.ofMinutes(2);
@@ -38,10 +38,10 @@ final class BareNetwork implements AutoCloseable {
     }
 
     /**
-     * Starts it and waits until each node is connected to each other one.
+     * Starts the network and waits for a full mesh.
      *
-     * @param folder for its files; is made
-     * @param blockInterval whole seconds; the first slot opens that long after now
+     * @param folder the directory for its files; created if missing
+     * @param blockInterval whole seconds; the first slot opens one interval from now
      */
     static BareNetwork start(Machine machine, Image image, Path folder, Duration blockInterval)
             throws IOException {
@@ -118,7 +118,6 @@ final class BareNetwork implements AutoCloseable {
         return "node-" + slot;
     }
 
-    /** The processes of all nodes. */
     List<ProcessHandle> processes() {
         return List.copyOf(processes);
     }
@@ -128,7 +127,7 @@ final class BareNetwork implements AutoCloseable {
         return ports.p2p(0);
     }
 
-    /** What each node has logged so far. */
+    /** Returns each node's log lines so far. */
     List<List<String>> logs() {
         return IntStream.range(0, MASTERNODES)
                 .mapToObj(i -> StateFiles.readText(nodes.log(name(i))).orElse(""))

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes that run as processes without anything that supervises them; closing ends them. */
+/** Runs node processes without a supervisor. Closing it stops them. */
 final class BareNodes implements AutoCloseable {
     private static final Duration END = Duration.ofSeconds(30);
 
@@ -21,10 +21,10 @@ final class BareNodes implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     /**
-     * None yet.
+     * Creates an empty group of nodes.
      *
-     * @param image that all run
-     * @param folder with {@code genesis.json} and a key {@code NAME.pem} for each; gets data and a log of each
+     * @param image the image that all nodes run
+     * @param folder holds {@code genesis.json} and a key {@code NAME.pem} per node; receives each node's data and log
      */
     BareNodes(Machine machine, Image image, Path folder) {
         this.machine = machine;
@@ -33,9 +33,9 @@ final class BareNodes implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a node.
      *
-     * @param peers P2P ports of those that it dials
+     * @param peers the P2P ports of the peers that it dials
      */
     Process start(String name, int p2p, int rpc, List<Integer> peers) throws IOException {
         Path configuration = folder.resolve(name + ".yaml");
@@ -76,12 +76,12 @@ final class BareNodes implements AutoCloseable {
         return process;
     }
 
-    /** Where the key of a node is to be. */
+    /** Returns the path of a node's key file. */
     Path key(String name) {
         return folder.resolve(name + ".pem");
     }
 
-    /** What a node has written. */
+    /** Returns the path of a node's log file. */
     Path log(String name) {
         return folder.resolve(name + ".log");
     }

@@ -5,7 +5,7 @@ import io.timecoin.timenet.command.TimenetCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Holds the benchmarks. */
+/** Implements {@code timenet bench}, the parent command of the benchmarks. */
 @Command(
         name = "bench",
         synopsisSubcommandLabel = "COMMAND",
@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 public final class BenchCommand {
     private BenchCommand() {}
 
-    /** The launcher starts this for {@code timenet bench}, with that word among the arguments. */
+    /** Entry point that the launcher runs for {@code timenet bench}; the arguments include {@code bench}. */
     public static void main(String[] arguments) {
         Machine machine = Machine.ofProcess();
         System.exit(machine.terminal().execute(timenetWithBenchmarks(machine), arguments));

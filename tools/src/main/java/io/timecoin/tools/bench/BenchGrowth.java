@@ -6,7 +6,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Measures whether cost grows faster than the work. */
+/** Benchmarks whether cost grows faster than the workload. */
 @Command(
         name = "growth",
         description =
@@ -28,7 +28,7 @@ final class BenchGrowth extends Benchmark {
         }
     }
 
-    /** Each line of the program is microseconds, and what they are of. */
+    /** Runs a program whose output lines each hold a number of microseconds and a label. */
     private void run(Class<?> program, int seed) throws IOException, InterruptedException {
         for (String line : ChildProgram.run(ChildProgram.command(machine, program, seed))) {
             String[] figure = line.split(" ", 2);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how a network moves coins. */
+/** Benchmarks a network's payment throughput and latency. */
 @Command(
         name = "money",
         description =

@@ -19,10 +19,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A network that is brought up to be measured.
+ * Starts and upgrades a network for the rollout benchmark.
  *
- * @param folder for its documents
- * @param masternodes how many
+ * @param folder the directory for its manifests
+ * @param masternodes the number of masternodes
  */
 record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, int masternodes) {
 
@@ -32,7 +32,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
         return "bench-" + masternodes;
     }
 
-    /** The gates of the example for this machine, whose blocks come every 2 s. */
+    /** Returns the manifest, with the gates of the local example and a 2 s block interval. */
     private String document(String image, String strategy) {
         return """
         apiVersion: time-coin.io/v1alpha1
@@ -49,7 +49,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
                 .formatted(name(), image, masternodes, strategy);
     }
 
-    /** Starts it and upgrades it once. */
+    /** Starts the network and upgrades it once. */
     void measureAlone(Samples samples) throws IOException {
         RolloutStatus start = start();
         samples.add(RolloutMeasures.FOUR_RUNNING, seconds(created(start), completed(start)));
@@ -59,7 +59,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
         samples.add(RolloutMeasures.FOUR_MISSED, (double) upgrade.missedSlots());
     }
 
-    /** Starts it, upgrades it in waves, and then back one by one. */
+    /** Starts the network, upgrades it in waves, and then downgrades it one by one. */
     void compare(Samples samples) throws IOException {
         start();
         RolloutStatus waves = apply(Benchmark.NEXT_IMAGE, "Parallel");
@@ -79,7 +79,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
         run(command("down", "-n", name(), "--data"));
     }
 
-    /** On this machine its ports are those that nobody uses. */
+    /** Starts the network; a local one uses free ports. */
     private RolloutStatus start() throws IOException {
         List<String> ports =
                 on.kind() == PlaceOption.Kind.LOCAL
@@ -94,7 +94,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
         return apply(image, strategy, List.of());
     }
 
-    /** Applies it and waits; returns the rollout that followed. */
+    /** Applies the manifest, waits, and returns the resulting rollout. */
     private RolloutStatus apply(String image, String strategy, List<String> more)
             throws IOException {
         Path file = folder.resolve(name() + ".yaml");
@@ -110,7 +110,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
         return place.network(Optional.of(name()));
     }
 
-    /** When it was applied: a cluster tells; elsewhere the first rollout begins at once. */
+    /** Returns the creation timestamp on a cluster, or else the start of the first rollout. */
     private Instant created(RolloutStatus first) {
         return Optional.ofNullable(placed().desired().getMetadata().getCreationTimestamp())
                 .map(Instant::parse)

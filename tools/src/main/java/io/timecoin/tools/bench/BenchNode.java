@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures nodes in the simulator, one that fetches a long chain, and networks at rest and under a flood. */
+/** Benchmarks simulated nodes, the sync of a long chain, and networks that are idle or flooded. */
 @Command(
         name = "node",
         description =
@@ -37,7 +37,7 @@ final class BenchNode extends Benchmark {
             description = "Any of ${COMPLETION-CANDIDATES}. Default: all.")
     private Set<Part> parts = EnumSet.allOf(Part.class);
 
-    /** What a round is made of. */
+    /** The parts of a round. */
     enum Part {
         SIMULATOR,
         SYNC,

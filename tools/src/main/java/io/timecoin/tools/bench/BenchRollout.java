@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures rollouts, in waves against one by one, and the operator where there is one. */
+/** Benchmarks rollouts in waves against one by one, and the operator when running on a cluster. */
 @Command(
         name = "rollout",
         description = {
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
                     + "seconds, are counted separately."
         })
 final class BenchRollout extends Benchmark {
-    /** Fewer make no wave of two. */
+    /** The smallest network that allows a wave of two. */
     private static final int FEWEST = 6;
 
     private static final int MOST = 30;
@@ -65,7 +65,7 @@ final class BenchRollout extends Benchmark {
         samples.addAll(RolloutMeasures.PLANNER, PlannerBench.millis());
     }
 
-    /** On this machine in folders of its own; a cluster and its images are those that the user has. */
+    /** Uses separate directories for a local network, and the user's own cluster and images otherwise. */
     private Machine commandsOf(SeparateMachine apart) {
         return switch (on.kind()) {
             case LOCAL -> apart.machine();

@@ -10,7 +10,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures large networks of real processes. */
+/** Benchmarks large networks of real processes. */
 @Command(
         name = "scale",
         description =

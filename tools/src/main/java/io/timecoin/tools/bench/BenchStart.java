@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Measures how a network starts, rests and is upgraded. */
+/** Benchmarks a network's startup, idle cost and upgrade. */
 @Command(
         name = "start",
         description =
@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
                         + "medians. A round takes about 90 seconds.")
 final class BenchStart extends Benchmark {
 
-    /** Processor time is counted over so long. */
+    /** The period over which idle CPU time is measured. */
     private static final Duration REST = Duration.ofSeconds(10);
 
     @Mixin private final RoundsOption rounds = new RoundsOption();
@@ -81,14 +81,14 @@ final class BenchStart extends Benchmark {
                 .toList();
     }
 
-    /** All nodes started at once: what they do together is measured, not what each does. */
+    /** Reads the network-wide timings from the first start, when all nodes started together. */
     private void readFirstStart(List<List<String>> logs) {
         NodeLogFigures figures = new NodeLogFigures(logs);
         samples.addAll(StartMeasures.COMMIT, figures.commits());
         figures.mesh().ifPresent(mesh -> samples.add(StartMeasures.MESH, (double) mesh.toMillis()));
     }
 
-    /** One node started at a time, while the others ran. */
+    /** Reads the per-node timings from the upgrade, when one node started at a time while the others ran. */
     private void readUpgrade(List<List<String>> before, List<List<String>> after) {
         NodeLogFigures figures =
                 new NodeLogFigures(

@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures how soon the testnet container is usable. */
+/** Benchmarks how soon the testnet container is usable. */
 @Command(
         name = "testnet",
         description =

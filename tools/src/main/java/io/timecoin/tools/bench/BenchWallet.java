@@ -8,7 +8,7 @@ import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how the wallet's commands grow with its size. */
+/** Benchmarks how wallet commands scale with the wallet's size. */
 @Command(
         name = "wallet",
         description =

@@ -8,7 +8,7 @@ import io.timecoin.cli.machine.Machine;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
-/** A command that takes samples on a {@link SeparateMachine} and prints what they come to. */
+/** Base class of the commands that take samples on a {@link SeparateMachine} and print the results. */
 abstract class Benchmark implements Callable<Integer> {
     static final String IMAGE = "time-node:" + Version.NUMBER;
 
@@ -27,7 +27,7 @@ abstract class Benchmark implements Callable<Integer> {
         this.machine = machine;
     }
 
-    /** The option of benchmarks that do the same several times. */
+    /** The option of benchmarks that run several rounds. */
     static final class RoundsOption {
         @Option(names = "--rounds", description = "Number of rounds. Default: ${DEFAULT-VALUE}.")
         private int rounds = 5;

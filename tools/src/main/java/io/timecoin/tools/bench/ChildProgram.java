@@ -7,18 +7,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs the parts of a benchmark that need a process of their own. */
+/** Runs the parts of a benchmark that need their own process. */
 final class ChildProgram {
     private ChildProgram() {}
 
-    /** The command that runs a main class of this module in a JVM of its own. */
+    /** Returns the command that runs a main class of this module in a separate JVM. */
     static List<String> command(Machine machine, Class<?> program, Object... arguments) {
         Stream<String> java =
                 Stream.of(
                         machine.java().toString(),
                         "-XX:+UseSerialGC",
                         "-Xmx3g",
-                        // As the launcher runs the simulator.
+                        // The options with which the launcher runs the simulator.
                         "-XX:+UseCompactObjectHeaders",
                         "-XX:+IgnoreUnrecognizedVMOptions",
                         "-XX:+UseTransparentHugePages",
@@ -33,10 +33,10 @@ final class ChildProgram {
     }
 
     /**
-     * Runs a command to its end.
+     * Runs a command to completion.
      *
-     * @return the lines that it has printed
-     * @throws CommandException if it fails; it has told why by itself
+     * @return its output lines
+     * @throws CommandException if it fails; its own stderr gives the reason
      */
     static List<String> run(List<String> command) throws IOException, InterruptedException {
         Process process =

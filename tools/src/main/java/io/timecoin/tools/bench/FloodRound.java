@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Measures by how much garbage that is sent to a masternode slows the blocks of its network: times of calm and of flood
- * take turns, so that what else the machine does befalls both.
+ * Measures how much a flood of invalid input to one masternode slows the network's commits. Quiet and flooded periods
+ * alternate, so that background load affects both equally.
  *
- * @param folder for the nodes' files; is made
+ * @param folder the directory for the nodes' files; created if missing
  */
 record FloodRound(Machine machine, Image image, Path folder, Samples samples) {
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(1);
@@ -44,7 +44,7 @@ record FloodRound(Machine machine, Image image, Path folder, Samples samples) {
                 100 * (Samples.median(flooded) / Samples.median(calm) - 1));
     }
 
-    /** Milliseconds of the commits of all nodes in the turn that begins now. */
+    /** Waits for one period and returns all nodes' commit times in it, in milliseconds. */
     private static List<Double> commits(BareNetwork network) throws InterruptedException {
         List<List<String>> before = network.logs();
         Thread.sleep(TURN);

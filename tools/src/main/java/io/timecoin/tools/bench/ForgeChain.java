@@ -37,19 +37,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Writes the data of a masternode whose network of four has lived long, without living through it: it has all four
- * keys. {@code ./timenet bench node} has another node fetch the blocks.
+ * Generates the store of a masternode with a long chain by signing blocks directly with the network's keys. {@code
+ * ./timenet bench node} then syncs another node from it.
  *
- * <pre>FOLDER BLOCKS</pre>
- *
- * leaves {@code genesis.json}, {@code member.pem}, {@code observer.pem}, a key outside of the set, and the data in
- * {@code member}.
+ * <p>The arguments are {@code FOLDER BLOCKS}. It writes {@code genesis.json}, {@code member.pem}, {@code observer.pem}
+ * (a key outside the voter set) and the data directory {@code member}.
  */
 public final class ForgeChain {
     private static final int MASTERNODES = 4;
     private static final int BLOCK_INTERVAL_SECONDS = 2;
 
-    /** Blocks in one write: one sync of the disk for all of them. */
+    /** Blocks per write batch, which share one disk sync. */
     private static final int BLOCKS_PER_WRITE = 500;
 
     private final Path folder;
@@ -72,7 +70,7 @@ public final class ForgeChain {
                         List.of());
     }
 
-    /** Writes everything, or ends with what went wrong. */
+    /** Writes the genesis, the keys and the chain. */
     public static void main(String[] arguments) throws IOException, BadConfiguration {
         AmazonCorrettoCryptoProvider.install();
         int blocks = Integer.parseInt(arguments[1]);
@@ -107,7 +105,7 @@ public final class ForgeChain {
                 Optional.empty());
     }
 
-    /** Signed by as many as must. */
+    /** Returns a certificate signed by exactly a quorum. */
     private CommitCertificate certify(Block block, ChainState after) {
         Hash utxo = after.utxo().digest();
         Bytes signed =

@@ -11,8 +11,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Sends random bytes to a P2P port as fast as a rate allows, over connections from different addresses of this machine,
- * and connects again whenever the node ends one. Closing ends it.
+ * Sends random bytes to a P2P port at a fixed rate, from several loopback addresses, and reconnects whenever the node
+ * drops a connection. Closing it stops the flood.
  */
 final class GarbageFlood implements AutoCloseable {
     private static final int CONNECTIONS = 20;
@@ -22,7 +22,7 @@ final class GarbageFlood implements AutoCloseable {
     private static final double BYTES_PER_MB = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** Between two chunks of a connection. */
+    /** Interval between two chunks on one connection. */
     private static final Duration PACE =
             Duration.ofNanos((long) (NANOS_PER_SECOND * CONNECTIONS * CHUNK / BYTES_PER_SECOND));
 
@@ -44,7 +44,7 @@ final class GarbageFlood implements AutoCloseable {
         return flood;
     }
 
-    /** What it has offered to the node so far, whether the node read it or not. */
+    /** Returns the rate sent so far, whether or not the node read the data. */
     double megabytesPerSecond() {
         return offered.sum() / BYTES_PER_MB * NANOS_PER_SECOND / (System.nanoTime() - start);
     }
@@ -61,7 +61,7 @@ final class GarbageFlood implements AutoCloseable {
         }
     }
 
-    /** Sends until the node ends the connection. */
+    /** Sends until the node closes the connection. */
     private void connect(int sender, byte[] garbage) throws InterruptedException {
         long next = System.nanoTime();
         try (Socket socket = new Socket()) {
@@ -74,7 +74,7 @@ final class GarbageFlood implements AutoCloseable {
                 sleepUntil(next);
             }
         } catch (IOException refused) {
-            // What a node that defends itself does; the rate holds for the next connection too.
+            // Expected: the node drops the connection. Keep the rate across reconnects.
             sleepUntil(next);
         }
     }
@@ -83,7 +83,7 @@ final class GarbageFlood implements AutoCloseable {
         Thread.sleep(Duration.ofNanos(Math.max(0, nanoTime - System.nanoTime())));
     }
 
-    /** All of 127.0.0.0/8 is this machine on Linux; elsewhere all senders have one address. */
+    /** Linux routes all of 127.0.0.0/8 to loopback; elsewhere all senders share one address. */
     private static InetAddress address(int sender) throws IOException {
         return System.getProperty("os.name").equals("Linux")
                 ? InetAddress.getByAddress(new byte[] {127, 0, 1, (byte) (sender + 1)})

@@ -8,18 +8,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Measures what masternodes cost that have nothing to do but to stay connected.
+ * Measures the CPU usage of idle, connected masternodes.
  *
- * @param folder for their files; is made
+ * @param folder the directory for their files; created if missing
  */
 record IdleRound(Machine machine, Image image, Path folder, Samples samples) {
-    /** As of the main network; no slot opens while it is measured. */
+    /** The mainnet interval, so that no slot opens during the measurement. */
     private static final Duration BLOCK_INTERVAL = Duration.ofMinutes(10);
 
-    /** Until what the start leaves to be done is done, such as compiling. */
+    /** Time for startup work, such as JIT compilation, to finish. */
     private static final Duration SETTLE = Duration.ofSeconds(20);
 
-    /** Two pings go to each peer meanwhile. */
+    /** Long enough for two pings to each peer. */
     private static final Duration REST = Duration.ofSeconds(60);
 
     void run() throws IOException, InterruptedException {

@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Brings a network up, fills it with coins and looks at its memory and at a snapshot. */
+/** Starts a network, creates a large UTXO set, and measures node memory and snapshot times. */
 record ManyCoins(SeparateMachine apart, Image image, Samples samples) {
     private static final int OWNERS = 1_000;
 
-    /** Units of 10^-8 TIME in each coin: the treasury of a test network has enough for millions of them. */
+    /** Value of each coin in units of 10^-8 TIME; a test network's treasury can fund millions of them. */
     private static final long VALUE = 100_000;
 
     void run(int coins) throws IOException, InterruptedException, RpcException, WalletException {
@@ -47,7 +47,7 @@ record ManyCoins(SeparateMachine apart, Image image, Samples samples) {
         }
     }
 
-    /** Makes a snapshot of a running node, proves it, and makes it the data of a new one. */
+    /** Exports a snapshot from a running node, verifies it, and imports it into a new data directory. */
     private void snapshot(NodeFolder node) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(apart.folder(), "snapshot-");
         String file = folder.resolve("snapshot").toString();

@@ -1,11 +1,11 @@
 package io.timecoin.tools.bench;
 
 /**
- * One thing that a benchmark measures.
+ * Defines a benchmark metric.
  *
- * @param title what people read
+ * @param title the label in the table and in JSON output
  * @param unit such as {@code ms}; empty for counts
- * @param aim the figure that is aimed at
+ * @param aim the target value
  */
 record Measure(String title, String unit, Aim aim) {
     /** The unit of ratios. */

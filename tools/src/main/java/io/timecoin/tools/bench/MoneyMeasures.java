@@ -5,7 +5,7 @@ import static io.timecoin.tools.bench.Aim.atMost;
 import static io.timecoin.tools.bench.Aim.none;
 import static io.timecoin.tools.bench.Measure.TIMES;
 
-/** What the benchmark of payments measures. */
+/** Defines the metrics of the payment benchmark. */
 final class MoneyMeasures {
     static final Measure FINALITY_MEDIAN =
             new Measure("finality at the client at 100 a second, median", "ms", atMost(7));

@@ -17,19 +17,19 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** Brings a network up, puts it under peak, steady, excessive and burst load, and takes it down. */
+/** Starts a network, runs peak, steady, excessive and burst load against it, and stops it. */
 record MoneyRound(SeparateMachine apart, Samples samples) {
     private static final Duration GRACE = Duration.ofMinutes(2);
 
-    /** Spends of a thousand that are two conflicting ones. */
+    /** Double spends per thousand spends. */
     private static final int DOUBLE_SPENDS = 10;
 
-    /** Payments before the measurement: nodes that have just started still compile their code. */
+    /** Payments sent before measuring, so that the nodes' JIT compilers have warmed up. */
     private static final int WARM_UP = 30_000;
 
     private static final int SUSTAINED = 30_000;
 
-    /** Payments for {@link #OVERLOAD_TIME}; those that are refused are used again. */
+    /** Payments for {@link #OVERLOAD_TIME}; rejected ones are reused. */
     private static final int OVERLOAD = 25_000;
 
     private static final Duration OVERLOAD_TIME = Duration.ofSeconds(10);
@@ -40,7 +40,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
     private static final LoadPlan STEADY = new LoadPlan(100, 20, DOUBLE_SPENDS, GRACE);
     private static final LoadPlan BURST = new LoadPlan(10_000, 1, 0, GRACE);
 
-    /** @param rests whether to wait a minute at the end, and measure the memory then */
+    /** Runs the round; with {@code rests}, waits a minute at the end and measures memory again. */
     void run(boolean rests)
             throws IOException, InterruptedException, RpcException, WalletException {
         try {
@@ -101,7 +101,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
         double seconds = Samples.secondsSince(start);
         Duration own = ProcessFigures.processorTime(ProcessHandle.current()).minus(ownBefore);
         NodeFigures after = NodeFigures.read(funds.nodes());
-        // Without the time that it takes to read the metrics, in which nobody pays.
+        // Excludes the time spent reading metrics, during which no payments are sent.
         double rate = after.growthSince(before, FINALIZED) / after.nodes().size() / seconds;
         samples.add(MoneyMeasures.SUSTAINED, rate);
         double checks = after.rateSince(before, "time_node_signature_check_seconds_sum");
@@ -132,7 +132,7 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
                 NodeFigures.read(funds.nodes()).growthSince(before, MISSED));
     }
 
-    /** How many of the payments are still in no block when the grace is over. */
+    /** Returns how many of the payments are still not in a block after the grace period. */
     private static int inNoBlock(Set<Hash> payments, Confirmations blocks, RpcClient node)
             throws RpcException, InterruptedException {
         long end = System.nanoTime() + GRACE.toNanos();

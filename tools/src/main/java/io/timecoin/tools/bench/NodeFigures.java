@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the metrics of a network's nodes said at one moment.
+ * Holds one scrape of the metrics of all nodes of a network.
  *
- * @param nodes the metrics of each
- * @param nanos when they were read, on the clock of {@link System#nanoTime()}
+ * @param nodes the metrics of each node
+ * @param nanos the {@link System#nanoTime()} of the scrape
  */
 record NodeFigures(List<MetricsText> nodes, long nanos) {
     static NodeFigures read(List<URI> nodes) throws IOException, InterruptedException {
@@ -35,22 +35,22 @@ record NodeFigures(List<MetricsText> nodes, long nanos) {
         }
     }
 
-    /** Of each node. */
+    /** Returns each node's resident memory. */
     List<Double> residentMegabytes() {
         return each("time_node_resident_memory_bytes").stream().map(bytes -> bytes / 1e6).toList();
     }
 
-    /** What the meter said, for each node. */
+    /** Returns the metric's value for each node. */
     List<Double> each(String meter) {
         return nodes.stream().map(node -> value(node, meter)).toList();
     }
 
-    /** By how much the meter grew since then in the mean of all nodes, in units a second. */
+    /** Returns the metric's increase per second since an earlier scrape, averaged over the nodes. */
     double rateSince(NodeFigures before, String meter) {
         return growthSince(before, meter) / nodes.size() / ((double) (nanos - before.nanos) / 1e9);
     }
 
-    /** By how much the meter grew since then, for all nodes together. */
+    /** Returns the metric's increase since an earlier scrape, summed over the nodes. */
     double growthSince(NodeFigures before, String meter) {
         return sum(each(meter)) - sum(before.each(meter));
     }

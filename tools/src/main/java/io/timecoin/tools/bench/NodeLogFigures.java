@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads figures from the lines that nodes log: {@code <time> INFO <part> <event> key=value …}. */
+/** Extracts timings from node log lines of the form {@code <time> INFO <part> <event> key=value …}. */
 final class NodeLogFigures {
     private static final String STARTED = "node started";
     private static final String HANDSHAKE = "handshake completed";
@@ -17,7 +17,7 @@ final class NodeLogFigures {
 
     private final List<List<String>> logs;
 
-    /** The lines of each node. */
+    /** Takes the log lines of each node. */
     NodeLogFigures(List<List<String>> logs) {
         this.logs = logs;
     }
@@ -37,7 +37,7 @@ final class NodeLogFigures {
         return values(COMMITTED, "afterSlotMillis");
     }
 
-    /** From the moment when the last node listened to the last handshake; nothing if no node logged either. */
+    /** Time from the last node's start to the last handshake; empty if either was never logged. */
     Optional<Duration> mesh() {
         Optional<Instant> listening = times(STARTED).max(Comparator.naturalOrder());
         Optional<Instant> connected = times(HANDSHAKE).max(Comparator.naturalOrder());

@@ -6,7 +6,7 @@ import static io.timecoin.tools.bench.Aim.none;
 
 import java.util.Map;
 
-/** What the benchmark of nodes measures. */
+/** Defines the metrics of the node benchmark. */
 final class NodeMeasures {
     static final Measure SYNC =
             new Measure("sync of empty blocks, all certificates checked", "/s", atLeast(4_000));
@@ -21,7 +21,7 @@ final class NodeMeasures {
     static final Measure FLOODED_COMMIT = new Measure("commit under the flood", "ms", none());
     static final Measure FLOOD_SLOWS = new Measure("commits slower by", "%", atMost(20));
 
-    /** The figures of the simulator, by the names under which it prints them. */
+    /** The simulator's metrics, keyed by the names that it prints. */
     static final Map<String, Measure> SIMULATED =
             Map.of(
                     "commit.NEAR",

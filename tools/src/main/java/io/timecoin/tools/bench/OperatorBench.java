@@ -11,17 +11,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Measures the operator of a cluster by its own meters. It sleeps: what is measured is a time in which nothing happens,
- * and so nothing that could be waited for.
+ * Measures a cluster's operator through its own metrics. It sleeps for fixed times because it measures idle periods, in
+ * which there is no event to wait for.
  */
 record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples samples) {
-    /** The nodes are told of the end of a rollout for ten seconds: that is no rest yet. */
+    /** Skips the ten seconds in which the operator still notifies the nodes of the completed rollout. */
     private static final Duration UNTIL_REST = Duration.ofSeconds(20);
 
-    /** Six statuses of a chain that moves, and twelve passes. */
+    /** Covers six status updates of an advancing chain, and twelve reconciles. */
     private static final Duration AT_REST = Duration.ofMinutes(1);
 
-    /** Its port opens last, when all else is started. */
+    /** The operator opens its port last, after everything else has started. */
     private static final Pattern LISTENING =
             Pattern.compile("\"timestamp\":\"([^\"]+)\".*Listening on: ");
 
@@ -57,7 +57,7 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
         samples.add(RolloutMeasures.OPERATOR_HEIGHTS, statusWrites(after) - statusWrites(before));
     }
 
-    /** The operator of a cluster that others use is not restarted. */
+    /** Measures startup, except on a shared cluster, whose operator must not be restarted. */
     private void measureStart() {
         switch (place) {
             case KIND, SOURCE ->
@@ -68,7 +68,7 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
         }
     }
 
-    /** By the replica's own clock: whoever asks whether it is ready learns that later. */
+    /** Uses the replica's own clock, because a readiness probe would notice later. */
     static double secondsToReady(ClusterOperator.Replica started) {
         Matcher listening = LISTENING.matcher(started.log());
         if (!listening.find()) {
@@ -78,7 +78,7 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
                 - new MetricsText(started.meters()).value("process_start_time_seconds");
     }
 
-    /** Writes to the API server so far, but for the status of networks and the Lease of a leader. */
+    /** Counts API server writes so far, excluding network status updates and the leader Lease. */
     private static double writes(MetricsText meters) {
         return requests(
                 meters,
@@ -88,7 +88,7 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
                                 && !request.group(2).equals(STATUS));
     }
 
-    /** Writes of the status of networks so far. */
+    /** Counts network status updates so far. */
     private static double statusWrites(MetricsText meters) {
         return requests(meters, request -> request.group(2).equals(STATUS));
     }

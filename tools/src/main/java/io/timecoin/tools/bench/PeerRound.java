@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Measures another network after a round of this one, and sets the two against each other.
+ * Benchmarks another network after a round of this one, and compares the two.
  *
- * @param program that runs the other network and prints its figures as the last line, in JSON: {@code committedPerSecond}
- *     and {@code latencyMillis.median}
+ * @param program runs the other network and prints JSON with {@code committedPerSecond} and {@code
+ *     latencyMillis.median} as its last line
  */
 record PeerRound(Path program, Samples samples) {
     PeerRound {
@@ -23,7 +23,7 @@ record PeerRound(Path program, Samples samples) {
         }
     }
 
-    /** After a {@link MoneyRound} with the same samples. */
+    /** Runs the program. A {@link MoneyRound} with the same samples must have run before. */
     void run() throws IOException, InterruptedException {
         List<String> lines =
                 ChildProgram.run(List.of(program.toAbsolutePath().toString())).stream()

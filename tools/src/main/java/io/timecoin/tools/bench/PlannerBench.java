@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Plans an upgrade of a large network whose masternodes all are live, in three zones. */
+/** Times the upgrade planner on a large network of healthy masternodes in three zones. */
 final class PlannerBench {
     private static final int MASTERNODES = 1_000;
     private static final int ZONES = 3;
@@ -28,7 +28,7 @@ final class PlannerBench {
 
     private PlannerBench() {}
 
-    /** Milliseconds of each plan. */
+    /** Returns the time of each planning run in milliseconds. */
     static List<Double> millis() {
         Network network = network();
         WaveLimits limits =

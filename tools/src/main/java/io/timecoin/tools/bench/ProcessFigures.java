@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What the system tells about a process. */
+/** Reads a process's CPU time and memory usage from the operating system. */
 final class ProcessFigures {
     private static final double KIB_PER_MB = 1_000_000.0 / 1_024;
 
@@ -16,12 +16,12 @@ final class ProcessFigures {
         return handle.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /** Megabytes. Linux tells it; elsewhere there is no figure. */
+    /** Returns the resident set size in megabytes; available only on Linux. */
     static Optional<Double> residentMegabytes(ProcessHandle handle) throws IOException {
         return megabytes(handle, "VmRSS:");
     }
 
-    /** The most that {@link #residentMegabytes} has ever been. */
+    /** Returns the peak of {@link #residentMegabytes}. */
     static Optional<Double> peakMegabytes(ProcessHandle handle) throws IOException {
         return megabytes(handle, "VmHWM:");
     }

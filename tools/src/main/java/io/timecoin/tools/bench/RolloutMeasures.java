@@ -3,7 +3,7 @@ package io.timecoin.tools.bench;
 import static io.timecoin.tools.bench.Aim.atMost;
 import static io.timecoin.tools.bench.Aim.none;
 
-/** What the benchmark of rollouts measures; what aims at nothing explains the ratio of the two ways. */
+/** Defines the metrics of the rollout benchmark. Those without a target explain the ratio of the two strategies. */
 final class RolloutMeasures {
     static final Measure FOUR_RUNNING =
             new Measure("network of 4, from apply to Running", "s", atMost(60));

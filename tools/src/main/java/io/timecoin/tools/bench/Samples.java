@@ -13,15 +13,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Collects samples and sums them up. */
+/** Collects benchmark samples and summarizes them. */
 final class Samples {
-    /** In the order in which measures had their first samples. */
+    /** Ordered by each metric's first sample. */
     private final SequencedMap<Measure, List<Double>> samples = new LinkedHashMap<>();
 
     /**
-     * The median of a measure against its aim, and how far its samples lie apart.
+     * A metric's median, range and target.
      *
-     * @param values of all samples, in the order in which they were taken
+     * @param values all samples, in the order in which they were taken
      */
     record Figure(
             @JsonProperty String measure,
@@ -32,7 +32,7 @@ final class Samples {
             @JsonProperty Aim aim,
             @JsonProperty int samples,
             @JsonProperty List<Double> values) {
-        /** The columns of a table. */
+        /** Returns the cells of a table row. */
         List<String> row() {
             return List.of(
                     measure,
@@ -45,7 +45,7 @@ final class Samples {
                     Integer.toString(samples));
         }
 
-        /** Ratios lie near 1, and a tenth would hide what they tell. */
+        /** Ratios are close to 1, so they get two decimals. */
         private String number(double value) {
             return String.format(Locale.ROOT, unit.equals(Measure.TIMES) ? "%.2f" : "%.1f", value);
         }
@@ -59,12 +59,12 @@ final class Samples {
         many.forEach(sample -> add(measure, sample));
     }
 
-    /** The sample of a measure that was taken last; there is one. */
+    /** Returns the latest sample of a metric, which must have one. */
     double last(Measure measure) {
         return Optional.ofNullable(samples.get(measure)).orElseThrow().getLast();
     }
 
-    /** One figure for each measure that has samples, in the order of their first samples. */
+    /** Returns a result for each metric that has samples, ordered by first sample. */
     List<Figure> figures() {
         return samples.entrySet().stream()
                 .map(entry ->
@@ -80,7 +80,7 @@ final class Samples {
                 .toList();
     }
 
-    /** Prints the figures for people or for programs. */
+    /** Prints the results as a table or as JSON. */
     void print(Format format, Terminal terminal) {
         switch (format) {
             case TEXT ->
@@ -95,7 +95,7 @@ final class Samples {
         }
     }
 
-    /** The least value that so many percent of them do not exceed; 0 without any. */
+    /** Returns the nearest-rank percentile; 0 for an empty list. */
     static double percentile(List<Double> values, int percent) {
         return values.stream()
                 .sorted()
@@ -113,7 +113,7 @@ final class Samples {
                 : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
-    /** @param start on the clock of {@link System#nanoTime()} */
+    /** Returns the seconds since a {@link System#nanoTime()} reading. */
     static double secondsSince(long start) {
         return (System.nanoTime() - start) / 1e9;
     }

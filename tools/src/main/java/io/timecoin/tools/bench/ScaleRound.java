@@ -22,9 +22,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** One network of {@link BenchScale}. */
+/** Runs {@link BenchScale} for one network size. */
 final class ScaleRound {
-    /** What is measured after the start. */
+    /** The measurements that follow the start. */
     enum Part {
         FREEZE,
         IDLE,
@@ -34,12 +34,12 @@ final class ScaleRound {
     private static final Duration BLOCK_INTERVAL = Duration.ofMinutes(10);
     private static final int OVERDUE = 3;
 
-    /** Far above every aim, so that a miss is measured too. */
+    /** Far above every target, so that a missed target is still measured. */
     private static final Duration TIMEOUT = Duration.ofMinutes(45);
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The period of heartbeats, and how long the processes are frozen. */
+    /** The heartbeat interval, and how long the processes are frozen. */
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final SeparateMachine apart;
@@ -88,7 +88,7 @@ final class ScaleRound {
         add("handshakes for each pair", Measure.TIMES, (double) begun / (size * (size - 1)));
     }
 
-    /** Until every node runs the new version and is ready. The final gate then waits for blocks, which says nothing about size. */
+    /** Times an upgrade until all nodes are ready, without the final gate, whose wait does not depend on size. */
     private void upgrade() throws IOException, InterruptedException {
         // An upgrade during the first rollout would replace that one.
         apart.seconds("up");
@@ -129,7 +129,7 @@ final class ScaleRound {
         }
     }
 
-    /** Freezes all just as the next slot opens, when the first votes are on their way. */
+    /** Freezes all nodes just as the next slot opens, while the first votes are in flight. */
     private void freeze() throws IOException, InterruptedException {
         List<ProcessHandle> nodes = nodes();
         long height = Duration.between(genesis, now()).dividedBy(BLOCK_INTERVAL) + 1;
@@ -154,7 +154,7 @@ final class ScaleRound {
         }
     }
 
-    /** Asks one node at a time, so that asking adds little load. */
+    /** Polls one node at a time, to add little load. */
     private List<NodeStatus> awaitAll(Predicate<NodeStatus> condition, BooleanSupplier hasFailed) {
         List<NodeStatus> met = new ArrayList<>();
         try (NodeClient client = new NodeClient(apart.machine().clock())) {
@@ -197,7 +197,7 @@ final class ScaleRound {
                         TIMEOUT.toMinutes());
     }
 
-    /** Also says it at once: a round takes long, and a later part may fail. */
+    /** Adds a sample and prints it immediately, because a round is long and a later part may fail. */
     private void add(String title, String unit, double value) {
         Measure measure = measure(title, unit);
         samples.add(measure, value);

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * This machine with folders and ports of its own, so that a benchmark touches no network of the user. What commands
- * print goes beside the result.
+ * Isolates a benchmark from the user's networks with its own directories and ports. The output of commands is kept out
+ * of the results.
  */
 record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
 
@@ -26,7 +26,7 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
         return apart;
     }
 
-    /** A benchmark that is interrupted leaves nothing running that nobody knows of. */
+    /** Cleans up after an interrupted benchmark, so that no orphaned process remains. */
     private void abandon() {
         if (Files.exists(folder)) {
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
@@ -37,12 +37,12 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
         }
     }
 
-    /** Builds the image where it is not there yet. */
+    /** Returns the image, building it if necessary. */
     Image image(String name) {
         return new ImageSource(machine).require(ImageReference.parse(name));
     }
 
-    /** Brings up the default network of the checkout; gives the seconds that it took. */
+    /** Starts the checkout's default network, and returns the elapsed seconds. */
     double up() throws IOException, InterruptedException {
         String base = Integer.toString(PortBlock.anyFree(PortBlock.SLOTS).base());
         Path file = machine.requireCheckout().resolve("manifests/networks/testnet.yaml");
@@ -53,7 +53,7 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
         TimenetCommand.commandLine(machine).execute("down", "--data");
     }
 
-    /** Runs a command as a person does, with the start of its Java; gives the seconds that it took. */
+    /** Runs a command as a user would, including JVM startup, and returns the elapsed seconds. */
     double seconds(String... arguments) throws IOException, InterruptedException {
         long start = System.nanoTime();
         if (start(arguments).waitFor() != 0) {
@@ -63,7 +63,7 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
         return Samples.secondsSince(start);
     }
 
-    /** Starts a command as a person does. */
+    /** Starts a command through the launcher, as a user would. */
     Process start(String... arguments) throws IOException {
         ProcessBuilder command =
                 new ProcessBuilder(machine.requireCheckout().resolve("timenet").toString())

@@ -29,12 +29,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sends {@link SignedPayments} in batches to all nodes in turn. What a node refuses as busy is sent again later. */
+/** Sends {@link SignedPayments} in batches to the nodes in turn, and resends those rejected as busy. */
 final class SignedLoad implements AutoCloseable {
     /** Payments in one JSON-RPC batch. */
     private static final int BATCH = 32;
 
-    /** A client waits so long after {@code BUSY}. */
+    /** A client's delay after {@code BUSY}. */
     private static final Duration BACK_OFF = Duration.ofMillis(100);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -46,10 +46,10 @@ final class SignedLoad implements AutoCloseable {
     private volatile Optional<Throwable> lastFailure = Optional.empty();
 
     /**
-     * How a network answered more payments than it can take.
+     * A network's response times under overload.
      *
-     * @param finalMillis of each payment that became final, from when it was due to be sent
-     * @param busyMillis the same for each that was refused
+     * @param finalMillis for each finalized payment, the time since it was due to be sent
+     * @param busyMillis the same for each rejected payment
      */
     record Overload(List<Double> finalMillis, List<Double> busyMillis) {}
 
@@ -69,8 +69,8 @@ final class SignedLoad implements AutoCloseable {
     }
 
     /**
-     * Sends each node its next batch when it has answered the last one, until so many payments more are accepted. That keeps it
-     * busy: it answers when a payment enters its mempool, and keeps several batches open until they are final.
+     * Sends each node its next batch once it has answered the last, until this many more payments are accepted. That
+     * saturates a node: it answers on mempool admission, so several batches await finality at once.
      */
     void saturate(int payments) throws InterruptedException {
         int goal = accepted.size() + payments;
@@ -99,7 +99,7 @@ final class SignedLoad implements AutoCloseable {
                 .orElseThrow(this::stalled);
     }
 
-    /** Sends at a steady rate whatever the answers are, for this time or until no payment is left. The first node tells of finality. */
+    /** Sends at a fixed rate until the time or the payments run out. The first node reports finality. */
     Overload offer(double rate, Duration time) throws InterruptedException, RpcException {
         sockets.getFirst().call(Calls.subscribeToFinality(List.of()));
         Queue<Double> finalMillis = new ConcurrentLinkedQueue<>();
@@ -133,7 +133,7 @@ final class SignedLoad implements AutoCloseable {
         return Stream.generate(unsent::remove).limit(BATCH).toList();
     }
 
-    /** Completes when all are answered, and exceptionally if any is refused. */
+    /** Completes when every payment is answered; exceptionally if any is rejected. */
     private CompletableFuture<Void> send(
             RpcSocket socket, List<SignedPayments.Signed> batch, Runnable busy) {
         List<CompletableFuture<Hash>> answers =

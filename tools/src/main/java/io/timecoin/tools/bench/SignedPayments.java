@@ -14,11 +14,11 @@ import io.timecoin.wallet.WalletException;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Makes payments before they are measured. Each spends a coin of its own, so a node may refuse any of them. */
+/** Signs payments ahead of the measurement. Each spends its own coin, so a rejection affects no other. */
 final class SignedPayments {
     private static final int OWNERS = 200;
 
-    /** Units of 10^-8 TIME in each coin. */
+    /** Value of each coin in units of 10^-8 TIME. */
     private static final long VALUE = 10_000_000;
 
     /** A payment, ready to be sent. */

@@ -2,7 +2,7 @@ package io.timecoin.tools.bench;
 
 import static io.timecoin.tools.bench.Aim.atMost;
 
-/** What the benchmark of a network's start measures. */
+/** Defines the metrics of the startup benchmark. */
 final class StartMeasures {
     static final Measure UP = new Measure("timenet up to Running", "s", atMost(4));
     static final Measure HELP =

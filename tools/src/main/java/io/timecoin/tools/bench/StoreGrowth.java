@@ -36,8 +36,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What {@code ./timenet bench growth} takes from a store that grows: processor time of the whole process, so that the
- * merging of files counts. Its one argument is a seed.
+ * Measures a growing store for {@code ./timenet bench growth}. It uses the CPU time of the whole process, so that
+ * compaction counts. The only argument is a seed.
  */
 public final class StoreGrowth {
     private static final int PAYMENTS_OF_BLOCK = 500;
@@ -124,7 +124,7 @@ public final class StoreGrowth {
         return (micros() - start) / MEASURED;
     }
 
-    /** A block of payments, each with so many inputs and outputs. */
+    /** Writes a block of payments with the given numbers of inputs and outputs. */
     private void pay(int inputs, int outputs) {
         List<Transaction> payments = new ArrayList<>();
         List<UtxoChange> changes = new ArrayList<>();

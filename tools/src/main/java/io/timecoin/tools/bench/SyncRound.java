@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Has a node without blocks fetch a long chain from another one, both as processes of their own.
+ * Measures how fast an empty node syncs a long chain from another, each in its own process.
  *
- * @param image that both run
- * @param folder with the data of the one that has the chain, as {@code ForgeChain} leaves it
- * @param blocks of the chain
+ * @param image the image that both nodes run
+ * @param folder the output of {@code ForgeChain}, with the serving node's data
+ * @param blocks the length of the chain
  */
 record SyncRound(Machine machine, Image image, Path folder, int blocks, Samples samples) {
 
-    /** A tenth of the rate that is aimed at. */
+    /** Allows for a tenth of the target rate. */
     private static final Duration LIMIT = Duration.ofMinutes(6);
 
     void run() throws IOException {

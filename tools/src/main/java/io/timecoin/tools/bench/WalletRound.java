@@ -36,14 +36,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Fills a new wallet on a running network, runs its commands as a user does, and checks what they report. */
+/** Funds a new wallet on a running network, times its commands as a user runs them, and checks their output. */
 record WalletRound(SeparateMachine apart, int coins, int addresses) {
-    /** Each reward and the fee of its transaction, in units of 10^-8 TIME. */
+    /** The value of each reward in units of 10^-8 TIME; its source coin also covers the fee. */
     private static final long REWARD = 1_000_000;
 
     private static final long SOURCE = REWARD + Fees.MINIMUM;
 
-    /** Rewards made from one transaction of the treasury. */
+    /** Rewards funded by one treasury transaction. */
     private static final int BATCH = 2_000;
 
     private static final int SENDERS = 16;
@@ -52,7 +52,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
     private static final String PASSPHRASE = "only for a benchmark";
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** @param megabytes the most that was resident; 0 where the system does not report it */
+    /** A command's time and peak resident memory, which is 0 if the system does not report it. */
     record Cost(double seconds, double megabytes) {}
 
     /** The cost of each command, by its name. */
@@ -196,7 +196,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
                                 peak,
                                 ProcessFigures.residentMegabytes(process.toHandle()).orElse(0.0));
             } catch (IOException e) {
-                // Its entry in /proc goes when it ends.
+                // The /proc entry disappears when the process exits.
                 if (!process.waitFor(Duration.ofSeconds(1))) {
                     throw e;
                 }

@@ -1,4 +1,4 @@
-/** Benchmarks: programs that print medians, never tests that fail on a slow day. */
+/** Implements {@code timenet bench}. Benchmarks print medians and, unlike tests, do not fail on a slow machine. */
 @NullMarked
 package io.timecoin.tools.bench;
 

@@ -9,9 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** What the build itself writes for a release (the profile {@code release} of the pom). */
+/** Collects the release artifacts that Maven builds in the {@code release} profile. */
 final class BuiltFiles {
-    /** The bill of materials of each program, by the module that it is built in. */
+    /** Maps each module to the program whose bill of materials (SBOM) it builds. */
     private static final Map<String, String> BILLS =
             Map.of(
                     "node-image/node", "time-node",
@@ -21,9 +21,9 @@ final class BuiltFiles {
     private BuiltFiles() {}
 
     /**
-     * Copies bills of materials and the repository of libraries.
+     * Copies the SBOMs and the Maven repository.
      *
-     * @param say tells a person what another build has left out
+     * @param say reports artifacts that are missing because this was not a release build
      */
     static void copy(Path root, Path folder, Consumer<String> say) throws IOException {
         SortedMap<String, Packed> files = new TreeMap<>();
@@ -33,7 +33,7 @@ final class BuiltFiles {
         }
         add(files, "maven", root.resolve("target/maven"), say);
         for (Map.Entry<String, Packed> file : files.entrySet()) {
-            // Metadata name the time of the build; who asks for a version needs none.
+            // Maven metadata holds the build time, and a fixed version resolves without it.
             if (file.getValue() instanceof Packed.Copy(Path source)
                     && !file.getKey().contains("/maven-metadata")) {
                 Path target = folder.resolve(file.getKey());

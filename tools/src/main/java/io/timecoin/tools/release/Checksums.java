@@ -12,13 +12,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The checksums of a release, as {@code sha256sum --check} reads them. */
+/** Writes a release's checksums in the format of {@code sha256sum --check}. */
 final class Checksums {
     static final String FILE = "SHA256SUMS";
 
     private Checksums() {}
 
-    /** Writes those of all files in a folder into it. */
+    /** Writes the checksums of all files in a directory into that directory. */
     static void write(Path folder) throws IOException {
         StringBuilder sums = new StringBuilder();
         try (Stream<Path> found = Files.walk(folder)) {

@@ -12,13 +12,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Completes the commands and options of a program in a shell.
+ * Generates shell completion scripts for a program's commands and options.
  *
- * @param name of the program
- * @param words what may stand after each command, by the commands before: {@code ""}, {@code "image build"}
+ * @param name the program's name
+ * @param words the completions after each command path, such as {@code ""} or {@code "image build"}
  */
 record Completion(String name, SortedMap<String, List<Word>> words) {
-    /** A word with what it means. */
+    /** A completion and its description. */
     record Word(String text, String meaning) {}
 
     static Completion of(CommandLine program) {
@@ -31,7 +31,7 @@ record Completion(String name, SortedMap<String, List<Word>> words) {
         return new Completion(program.getCommandName(), words);
     }
 
-    /** A command and all below it, without hidden ones. */
+    /** Returns a command and all its subcommands, except hidden ones. */
     private static Stream<CommandLine> commands(CommandLine command) {
         return Stream.concat(
                 Stream.of(command),
@@ -63,7 +63,7 @@ record Completion(String name, SortedMap<String, List<Word>> words) {
         return words;
     }
 
-    /** The first sentence, without what quotes of a shell or a format would take for theirs. */
+    /** Returns the first sentence, without characters that are special to shells or format strings. */
     private static String text(String[] description) {
         return String.join(" ", description)
                 .replaceFirst("(?s)(\\.|:) .*", "")
@@ -74,7 +74,7 @@ record Completion(String name, SortedMap<String, List<Word>> words) {
         return AutoComplete.bash(program.getCommandName(), program);
     }
 
-    /** For {@code site-functions}, under the name {@code _PROGRAM}. */
+    /** Returns the script for {@code site-functions/_PROGRAM}. */
     String zsh() {
         StringBuilder cases = new StringBuilder();
         words.forEach((before, after) ->
@@ -98,7 +98,7 @@ record Completion(String name, SortedMap<String, List<Word>> words) {
                 .formatted(name, commands("|", "'%s'"), cases, name);
     }
 
-    /** For {@code vendor_completions.d}. */
+    /** Returns the script for {@code vendor_completions.d}. */
     String fish() {
         StringBuilder rules = new StringBuilder();
         words.forEach((before, after) -> {

@@ -19,13 +19,13 @@ import org.vafer.jdeb.producers.DataProducerFile;
 import org.vafer.jdeb.utils.MapVariableResolver;
 
 /**
- * The {@code .deb}: the content of the release archive below {@code /usr}, and a systemd service.
+ * Builds the {@code .deb}: the release archive's contents under {@code /usr}, and a systemd service.
  *
- * @param host the folder with the service and, in {@code debian}, the control files
- * @param time that every entry carries
+ * @param host the directory with the service and, in {@code debian}, the control files
+ * @param time the timestamp of every entry
  */
 record DebianPackage(Path host, String version, Instant time, Consumer<String> warnings) {
-    /** For jdeb: keep the mode that an entry has. */
+    /** Makes jdeb keep an entry's mode. */
     private static final int SAME_MODE = -1;
 
     private static final int FILE = 0644;

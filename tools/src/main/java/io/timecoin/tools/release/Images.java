@@ -19,16 +19,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The container images of a release: node, operator and testnet, for each processor.
+ * Builds a release's node, operator and testnet container images for each architecture.
  *
- * @param base an image with a Java, on which they stand
- * @param registry that they are pushed to; without one they are archives
+ * @param base the Java base image
+ * @param registry the registry to push to; if empty, the images are written as archives
  */
 record Images(Machine machine, String version, String base, Optional<String> registry) {
     private static final List<String> PROGRAMS =
             List.of(Distribution.REPOSITORY, ContainerBuild.OPERATOR, TestnetLayout.REPOSITORY);
 
-    /** Logs in to the registry and pulls the base image. Either may fail, and should before minutes of packaging. */
+    /** Logs in to the registry and pulls the base image, so that either fails before minutes of packaging. */
     void prepare(List<Processor> processors) throws IOException {
         ContainerBuild build = build(machine.clock());
         try {

@@ -14,7 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.codegen.docgen.manpage.ManPageGenerator;
 
-/** One man page for each command, such as {@code timenet-up(1)}: picocli writes AsciiDoc, Asciidoctor converts it. */
+/** Generates a man page per command, such as {@code timenet-up(1)}, with picocli and Asciidoctor. */
 final class ManPages {
     private ManPages() {}
 

@@ -20,10 +20,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The operator for clusters: {@code manifests/operator} as one file for {@code kubectl apply}, and {@code
- * manifests/chart} as a chart archive.
+ * Packages the operator: {@code manifests/operator} as one file for {@code kubectl apply}, and {@code manifests/chart}
+ * as a Helm chart archive.
  *
- * @param registry from which clusters pull, where images were pushed to one
+ * @param registry the registry that clusters pull from, if the images were pushed
  */
 record OperatorFiles(Path root, String version, Optional<String> registry) {
     private static final YAMLMapper YAML =
@@ -48,7 +48,7 @@ record OperatorFiles(Path root, String version, Optional<String> registry) {
         }
     }
 
-    /** What the kustomization makes. */
+    /** Returns the objects that the kustomization produces. */
     private List<ObjectNode> objects() throws IOException {
         Path kustomization = root.resolve("manifests/operator/kustomization.yaml");
         List<ObjectNode> objects = new ArrayList<>();

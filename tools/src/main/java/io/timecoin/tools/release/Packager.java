@@ -9,10 +9,10 @@ import java.util.Map;
 /** Writes the host packages of a release. It needs a built checkout and takes minutes, so tests replace it. */
 interface Packager {
     /**
-     * Writes the packages into a folder.
+     * Writes the packages into a directory.
      *
-     * @param runtimes the Java to bundle for each processor
-     * @param time that all files carry
+     * @param runtimes the Java runtime to bundle for each architecture
+     * @param time the timestamp of all files
      */
     void write(Path folder, Map<Processor, Path> runtimes, Instant time) throws IOException;
 }

@@ -23,21 +23,21 @@ import java.util.TreeMap;
 import picocli.CommandLine;
 
 /**
- * The packages of a built checkout for hosts without a JDK. What they install works below any folder: an archive's own, or
- * {@code /usr}.
+ * Builds the packages of a checkout for hosts without a JDK. Their contents are relocatable: they work in an unpacked
+ * archive or under {@code /usr}.
  *
- * @param time that all files carry
- * @param work a scratch folder
- * @param help man pages and completions, which are the same for every processor
+ * @param time the timestamp of all files
+ * @param work a scratch directory
+ * @param help man pages and completions, which are the same for every architecture
  */
 record Packages(
         Machine machine, String version, Instant time, Path work, SortedMap<String, Packed> help) {
     private static final List<String> PROGRAMS = List.of("timenet", "time-cli", "time-node");
 
-    /** Where the product lies, laid out as the checkout is: so one launcher and one code find all of it. */
+    /** The installation directory. It has the checkout's layout, so that one launcher and code path serve both. */
     private static final String HOME = "lib/time-coin/";
 
-    /** Writes the packages for each processor, with its Java. */
+    /** Writes the packages for each architecture, with its Java runtime. */
     static void writeAll(Machine machine, Path folder, Map<Processor, Path> runtimes, Instant time)
             throws IOException {
         Path work = folder.resolve("work");
@@ -49,7 +49,7 @@ record Packages(
         StateFiles.deleteTree(work);
     }
 
-    /** @param work a scratch folder, which must stay until all packages are written */
+    /** Generates the help files in {@code work}, which must remain until all packages are written. */
     static Packages of(Machine machine, String version, Instant time, Path work)
             throws IOException {
         List<CommandLine> programs =
@@ -67,9 +67,9 @@ record Packages(
     }
 
     /**
-     * Writes {@code .tar.gz} and {@code .deb}.
+     * Writes the {@code .tar.gz} and the {@code .deb}.
      *
-     * @param java for the processor
+     * @param java the Java runtime for the architecture
      */
     void write(Path folder, Processor processor, Path java) throws IOException {
         SortedMap<String, Packed> files = files(processor, java);
@@ -103,7 +103,7 @@ record Packages(
         for (String program : PROGRAMS) {
             files.put("bin/" + program, new Packed.Link("../" + HOME + program));
         }
-        // Where Debian has it.
+        // The location that Debian expects.
         Packed.add(files, "share/doc/time-node/copyright", root.resolve("LICENSE"));
         files.put(
                 "share/doc/time-node/examples",

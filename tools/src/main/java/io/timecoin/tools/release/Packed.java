@@ -7,20 +7,20 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** One thing that a package installs. */
+/** Describes a file that a package installs. */
 sealed interface Packed {
-    /** A copy of a file of this machine. */
+    /** A copy of a local file. */
     record Copy(Path source) implements Packed {}
 
     /** A file with this text. */
     record Text(String text) implements Packed {}
 
-    /** A symbolic link; relative to its own folder, so that a package works wherever it lies. */
+    /** A symbolic link, relative to its own directory so that the package is relocatable. */
     record Link(String target) implements Packed {}
 
     /**
-     * Adds a file, or all that a folder holds, under a path. A link to a file in that folder stays a link. Other links
-     * would dangle on another machine, so their content is added, if they have any.
+     * Adds a file, or a directory's contents, under a path. A link to a file in that directory stays a link. Other
+     * links would dangle on another machine, so their target is copied if it exists.
      */
     static void add(SortedMap<String, Packed> tree, String path, Path source) throws IOException {
         Path root = source.toRealPath();

@@ -4,7 +4,7 @@ import io.timecoin.cli.machine.Machine;
 import io.timecoin.timenet.command.FailureHandler;
 import picocli.CommandLine;
 
-/** Makes a release of a checkout; its launcher starts this as {@code timenet release}. */
+/** Builds a release from a checkout; the launcher runs this class for {@code timenet release}. */
 public final class Release {
     private Release() {}
 
@@ -13,7 +13,7 @@ public final class Release {
         System.exit(machine.terminal().execute(commandLine(machine), arguments));
     }
 
-    /** The command, working with this machine. */
+    /** Returns the command line for the given context. */
     public static CommandLine commandLine(Machine machine) {
         return new CommandLine(new ReleaseCommand(machine))
                 .setExecutionExceptionHandler(new FailureHandler(machine.terminal()));

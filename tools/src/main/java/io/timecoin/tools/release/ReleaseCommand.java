@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Makes all that a release consists of. */
+/** Implements {@code timenet release}, which builds all release artifacts. */
 @Command(
         name = "timenet release",
         mixinStandardHelpOptions = true,
@@ -149,7 +149,7 @@ final class ReleaseCommand implements Callable<Integer> {
         return new Images(machine, Version.NUMBER, base, registry);
     }
 
-    /** Images are named after the version, so another tag would push over those of an earlier release. */
+    /** Images are tagged with the version, so a mismatched Git tag would overwrite an earlier release's images. */
     private static void requireVersion(String tag) {
         if (!tag.equals("v" + Version.NUMBER)) {
             throw CommandException.badInput(
@@ -158,7 +158,7 @@ final class ReleaseCommand implements Callable<Integer> {
         }
     }
 
-    /** A folder of something else than a release is never replaced. */
+    /** Refuses to replace a directory that does not hold a release. */
     private static void requireReplaceable(Path target) {
         if (Files.exists(target) && !Files.exists(target.resolve(Checksums.FILE))) {
             throw CommandException.badInput(
@@ -166,7 +166,7 @@ final class ReleaseCommand implements Callable<Integer> {
         }
     }
 
-    /** Only this machine's platform may be without one. */
+    /** Matches each architecture to a {@code --java} runtime; only the host's architecture may lack one. */
     private Map<Processor, Path> givenJavas(List<Processor> processors) {
         Map<Processor, Path> given = new EnumMap<>(Processor.class);
         for (Processor processor : processors) {

@@ -15,15 +15,15 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 
 /**
- * Writes packed files as {@code .tar.gz}: same content, same bytes. All belongs to root.
+ * Writes a reproducible {@code .tar.gz} in which root owns every entry.
  *
- * @param time that every entry carries
+ * @param time the timestamp of every entry
  */
 record TarGz(Instant time) {
     private static final int PROGRAM = 0755;
     private static final int FILE = 0644;
 
-    /** @param prefix before every path; empty or with a slash at its end */
+    /** Writes the archive. The prefix precedes every path, and is empty or ends with a slash. */
     void write(OutputStream out, String prefix, SortedMap<String, Packed> tree) throws IOException {
         GzipCompressorOutputStream zipped = new GzipCompressorOutputStream(out);
         TarArchiveOutputStream tar =

@@ -1,4 +1,4 @@
-/** What a release consists of: packages for hosts, images, manifests and libraries. */
+/** Builds the release artifacts: host packages, images, manifests and libraries. */
 @NullMarked
 package io.timecoin.tools.release;
 

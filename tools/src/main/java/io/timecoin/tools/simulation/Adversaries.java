@@ -2,7 +2,7 @@ package io.timecoin.tools.simulation;
 
 import java.time.Duration;
 
-/** Masternodes that are faulty in any way, fewer than a third. */
+/** Defines scenarios in which fewer than a third of the masternodes are Byzantine. */
 final class Adversaries {
     private static final int ABSENCE_HEIGHTS = 300;
 

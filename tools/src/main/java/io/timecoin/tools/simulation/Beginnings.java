@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Nodes that do not begin with the first block alone: they know a later one, or have a copy without old ones. */
+/** Defines scenarios in which a node starts from a trusted checkpoint or from a pruned copy of the chain. */
 final class Beginnings {
     private static final int HEIGHTS = 300;
     private static final int PRUNED_BELOW = 250;
 
     private Beginnings() {}
 
-    /** It fetches up to the block that it knows and on; with a chain that lacks this block it has no part. */
+    /** A node syncs through its trusted block, and refuses to follow a chain that lacks that block. */
     static void trustedHeight(Simulation simulation) {
         VirtualNetwork network = withHistory(simulation);
         VirtualNode late = network.node(3);
@@ -42,7 +42,7 @@ final class Beginnings {
         return SyncSettings.DEFAULT.withTrusted(Optional.of(new Checkpoint(height, hash)));
     }
 
-    /** It is useful at once and fetches the past meanwhile, though one peer has pruned it and another lies. */
+    /** A node follows the chain at once and backfills meanwhile, although one peer is pruned and another lies. */
     static void backfill(Simulation simulation) {
         VirtualNetwork network = withHistory(simulation);
         simulation.corrupt(network, network.node(0));
@@ -67,7 +67,7 @@ final class Beginnings {
                 "all are on schedule");
     }
 
-    /** Everybody has pruned: the past is gone, and a node that would like to have it goes on without. */
+    /** All nodes have pruned, so a node that cannot backfill continues without the old blocks. */
     static void backfillFromNobody(Simulation simulation) {
         VirtualNetwork network = withHistory(simulation);
         network.up().forEach(node -> prune(network, node));
@@ -81,7 +81,7 @@ final class Beginnings {
         simulation.require(late.disk().lowest() == PRUNED_BELOW, "somebody had the past");
     }
 
-    /** It keeps few blocks and fetches no more of the old ones than that. */
+    /** A node that keeps few blocks backfills no more than that. */
     static void backfillOfFew(Simulation simulation) {
         VirtualNetwork network = withHistory(simulation);
         VirtualNode late = network.node(3);
@@ -104,7 +104,7 @@ final class Beginnings {
         }
     }
 
-    /** Three of four with some hundred heights that they have not lived through. */
+    /** Starts three of four nodes with a few hundred pregenerated blocks. */
     private static VirtualNetwork withHistory(Simulation simulation) {
         VirtualNetwork network = simulation.network(4);
         network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(HEIGHTS));

@@ -21,16 +21,16 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * The lies of a faulty voter in what it signs besides proposals and votes, which {@link ByzantineMember} has: approvals, lock
- * reports, heartbeats, attestations and notices.
+ * Falsifies a voter's approvals, lock reports, heartbeats, attestations and notices. {@link ByzantineMember} covers
+ * proposals and votes.
  *
  * @param bait invalid payments that it approves and reports as locked
  */
 record ByzantineApprover(Signer signer, Hash chainId, List<Transaction> bait, Random random) {
-    /** One approval in so many comes with a report about the current set, which is then in place when the set ends. */
+    /** One in this many approvals becomes an early lock report, which is then in place when the set ends. */
     private static final int EARLY_REPORTS = 20;
 
-    /** What a peer gets in place of what an honest node would send it. */
+    /** Returns the messages that a peer receives instead of the honest one. */
     List<Message> insteadOf(Message message) {
         return switch (message) {
             case LockReports honest -> report(honest.set());
@@ -52,7 +52,7 @@ record ByzantineApprover(Signer signer, Hash chainId, List<Transaction> bait, Ra
         };
     }
 
-    /** A report that hides all real locks, and then the payments that it names. */
+    /** Returns a lock report that hides all real locks, followed by the payments that it names. */
     List<Message> report(long set) {
         return Stream.<Message>concat(
                         LockReport.sign(chainId, set, txids(), random.nextBoolean(), signer)

@@ -28,11 +28,11 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * A masternode whose owner lies to each peer differently: two proposals for a round, votes for both and neither, stale
- * and spoiled certificates, heights that it does not have, blocks that are none. It has no key but its own.
+ * Simulates a masternode that lies to each peer differently: two proposals per round, conflicting votes, stale and
+ * corrupt certificates, false heights and invalid blocks. It holds only its own key.
  */
 final class ByzantineMember {
-    /** Certificates of its own past that it remembers, to show them again. */
+    /** Number of old certificates that it keeps for replay. */
     private static final int MEMORY = 20;
 
     private final Signer signer;
@@ -47,7 +47,7 @@ final class ByzantineMember {
         this.random = random;
     }
 
-    /** What the peer at the other end gets in place of what an honest node would send it. */
+    /** Returns the messages that the peer receives instead of the honest one. */
     List<Message> insteadOf(Message message, ConnectionId to) {
         return switch (message) {
             case BlockProposal proposal when isOwn(proposal) -> proposals(proposal, to);
@@ -68,7 +68,7 @@ final class ByzantineMember {
         return vote.voter().equals(signer.publicKey().toHex());
     }
 
-    /** Every second peer sees another block first. */
+    /** Equivocates, so that every second peer sees a different block first. */
     private List<Message> proposals(BlockProposal honest, ConnectionId to) {
         Block other = otherHeader(honest.block());
         alternative = Optional.of(other);
@@ -149,7 +149,7 @@ final class ByzantineMember {
         };
     }
 
-    /** One signer stands twice in it, or another block. */
+    /** Corrupts a certificate with a duplicate signer or a different block hash. */
     private BlockCommit spoiled(BlockCommit honest) {
         List<CommitSignature> signatures = new ArrayList<>(honest.signatures());
         signatures.set(0, signatures.getLast());
@@ -219,7 +219,7 @@ final class ByzantineMember {
                 block.masternodeRewards());
     }
 
-    /** The same hash over another body. */
+    /** Returns a block with the same hash and a different body. */
     private static Block otherBody(Block block) {
         return new Block(block.header(), List.of(), block.masternodeRewards());
     }

@@ -11,27 +11,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Payments at the limits of the protocol, and at the block intervals of real networks. */
+/** Defines scenarios with payments at the protocol's limits and at realistic block intervals. */
 final class Capacity {
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
     private static final List<Duration> INTERVALS =
             List.of(Duration.ofSeconds(2), Duration.ofMinutes(1), TEN_MINUTES);
 
-    /** Nodes that have started are connected and have caught up by then. */
+    /** Time for started nodes to connect and catch up. */
     private static final Duration STARTED = Duration.ofSeconds(5);
 
-    /** A payment that nothing holds up is final by then. */
+    /** Time for an unobstructed payment to become final. */
     private static final Duration AT_ONCE = Duration.ofSeconds(3);
 
     /** Payments with change that fill a block, and a few more. */
     private static final int FULL_BLOCK = 14_200;
 
-    /** Payments in a row that release 1.0.0 accepts between two blocks. */
+    /** Chained payments that release 1.0.0 accepts between two blocks. */
     private static final int SHORT_CHAIN = 26;
 
     private Capacity() {}
 
-    /** Payments from the smallest to the largest reach a block in time, also when all nodes restart while one waits. */
+    /** Payments of every size reach a block in time, even if all nodes restart while one is pending. */
     static void allSizes(Simulation simulation) {
         for (Duration interval : INTERVALS) {
             VirtualNetwork network = running(simulation, 4, interval);
@@ -46,7 +46,7 @@ final class Capacity {
                             treasury.pay(some, 1),
                             treasury.pay(1, 2));
             for (Transaction payment : payments) {
-                // At two seconds clients may be told BUSY, until a block makes room.
+                // At a 2 s interval, clients may get BUSY until a block frees space.
                 for (int tries = 1;
                         !becomesFinal(network, network.node(tries % 4), payment);
                         tries++) {
@@ -65,10 +65,10 @@ final class Capacity {
     }
 
     /**
-     * Ten masternodes on 50 Mbit/s links with a round trip of 100 ms take a full block of payments right after their start,
-     * while its leader restarts, and decide it in round 0.
+     * Ten masternodes on 50 Mbit/s links with a 100 ms round trip receive a full block of payments right after
+     * starting, while its leader restarts, and decide it in round 0.
      *
-     * @param scale divides both the payments and the bandwidth: the same times at a part of the work
+     * @param scale divides both the payments and the bandwidth, for the same timing with less work
      */
     static void fullBlock(Simulation simulation, int scale) {
         int payments = FULL_BLOCK / scale;
@@ -113,7 +113,7 @@ final class Capacity {
                 "the block has only " + bytes + " bytes");
     }
 
-    /** On a new network a coin is spent a thousand times between two blocks, and one block carries all of it. */
+    /** On a new network, a chain of a thousand payments between two blocks fits into one block. */
     static void longChain(Simulation simulation) {
         VirtualNetwork network = running(simulation, 4, TEN_MINUTES);
         long height = network.height();
@@ -125,8 +125,8 @@ final class Capacity {
     }
 
     /**
-     * Chains stay short while a masternode runs release 1.0.0 or can be rolled back to it, so a rollback loses nothing of the
-     * mempool. They grow when the rollout is final.
+     * Payment chains stay short while a masternode runs release 1.0.0 or can roll back to it, so that a rollback loses
+     * nothing from the mempool. Long chains are allowed once the rollout is final.
      */
     static void longChainsAfterAnUpgrade(Simulation simulation) {
         VirtualNetwork network =
@@ -161,7 +161,7 @@ final class Capacity {
                 simulation, network, inARow(simulation, network, treasury, 4 * SHORT_CHAIN));
     }
 
-    /** @param meanwhile what happens while the longest chain that is allowed waits for its block */
+    /** Checks the chain length limit; {@code meanwhile} runs while the longest allowed chain is pending. */
     private static void requireShortChains(
             Simulation simulation, VirtualNetwork network, Treasury treasury, Runnable meanwhile) {
         long next = network.height() + 1;

@@ -20,7 +20,7 @@ import io.timecoin.node.masternode.Membership;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes a long history to disks without living through it: those who have it have signed it. */
+/** Writes a long certified chain directly to simulated disks, signed by the nodes that receive it. */
 final class CertifiedChain {
     private CertifiedChain() {}
 
@@ -38,7 +38,7 @@ final class CertifiedChain {
         }
     }
 
-    /** Gives nodes that have not run yet a first block with rules of this number, as a later release would make it. */
+    /** Gives unstarted nodes a block 1 with this rule set number, as a later release would produce it. */
     static void writeWithRules(VirtualNetwork network, List<VirtualNode> nodes, int number) {
         ChainState state = ChainState.genesis(network.genesis());
         Block usual = next(network.genesis(), state);

@@ -5,23 +5,23 @@ import io.timecoin.node.rules.RuleSettings;
 import java.time.Duration;
 import java.util.List;
 
-/** Masternodes join a network that runs, decide with the others, and leave again, while coins move. */
+/** Defines scenarios in which masternodes join a running network, vote, and leave again under payment load. */
 final class Changes {
-    /** A block has to be made, and the next one takes the change up. */
+    /** One block includes the change, and the next one applies it. */
     private static final Duration CHANGED = Duration.ofSeconds(12);
 
-    /** Each leads at random: one of six has led once in this time, but for a chance of one in a million. */
+    /** Leaders are random: one of six fails to lead in this time with a probability of one in a million. */
     private static final Duration LED = VirtualNetwork.BLOCK_INTERVAL.multipliedBy(80);
 
     private static final Duration SYNCED = Duration.ofSeconds(10);
     private static final Duration HEALING = Duration.ofSeconds(60);
 
-    /** Fewer than these never decide. */
+    /** The minimum number of voters. */
     private static final int STAYING = 3;
 
     private Changes() {}
 
-    /** From four to six and back, each one a full node first; one or the other dies meanwhile. */
+    /** Grows from four voters to six and back, with crashes in between. Each newcomer starts as a full node. */
     static void growAndShrink(Simulation simulation) {
         VirtualNetwork network =
                 simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
@@ -47,7 +47,7 @@ final class Changes {
         Payments.settle(simulation, network, spender);
     }
 
-    /** A new node follows the chain, and then is a masternode that votes. */
+    /** Adds a node that first follows the chain and then becomes a voter. */
     static VirtualNode join(
             Simulation simulation,
             VirtualNetwork network,
@@ -69,7 +69,7 @@ final class Changes {
         return node;
     }
 
-    /** The masternode is none any more, and its process ends. */
+    /** Deregisters a masternode and stops its process. */
     static void leave(
             Simulation simulation,
             VirtualNetwork network,
@@ -81,7 +81,7 @@ final class Changes {
         network.remove(node);
     }
 
-    /** It dies and is back soon: one masternode of four or more. */
+    /** Crashes one of at least four masternodes and restarts it soon after. */
     private static void blink(Simulation simulation, VirtualNetwork network, VirtualNode node) {
         node.crash();
         network.run(Duration.ofMillis(simulation.random().nextInt(1, 3_000)));
@@ -89,7 +89,7 @@ final class Changes {
         simulation.within(network, SYNCED, () -> network.reached(network.due()), node + " is back");
     }
 
-    /** Anything fails, owners spend twice, and masternodes come and go all the while; one change after the other. */
+    /** Masternodes join and leave, one at a time, amid random faults and double spends. */
     static void comeAndGo(Simulation simulation) {
         comeAndGo(simulation, RuleSettings.agreeingAfter(Duration.ofDays(1)));
     }

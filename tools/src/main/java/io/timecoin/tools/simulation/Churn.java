@@ -3,9 +3,9 @@ package io.timecoin.tools.simulation;
 import java.time.Duration;
 import java.util.Random;
 
-/** Masternodes join and leave, one after the other. */
+/** Makes masternodes join and leave at random, one at a time. */
 final class Churn {
-    /** Most time between two changes, in milliseconds. */
+    /** Maximum time between two changes, in milliseconds. */
     private static final int PAUSE_MILLIS = 6_000;
 
     private final VirtualNetwork network;
@@ -16,7 +16,7 @@ final class Churn {
     private boolean joins;
     private boolean stopped;
 
-    /** @param staying so many of the first nodes never leave */
+    /** Creates churn in which the first {@code staying} nodes never leave. */
     Churn(VirtualNetwork network, Random random, SimulatedRegistrar registrar, int staying) {
         this.staying = staying;
         this.network = network;

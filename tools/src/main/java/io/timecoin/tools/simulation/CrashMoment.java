@@ -7,23 +7,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** When, around the writing of a batch, a process dies. */
+/** Lists the points around a batch write at which a process can crash. */
 enum CrashMoment {
     /** The batch is torn: none of it is on disk after the restart. */
     BEFORE_WRITE,
-    /** The store tears batches, unlike ours: the first half of the writes is on disk. */
+    /** Simulates a non-atomic store, unlike the real one: only the first half of the writes is on disk. */
     IN_THE_MIDDLE,
-    /** The batch is on disk, and nobody has heard of it. */
+    /** The batch is on disk, and no message was sent. */
     AFTER_WRITE,
-    /** The batch is on disk, and some of the peers have heard of it. */
+    /** The batch is on disk, and only some peers received its messages. */
     BETWEEN_SENDS;
 
-    /** Any of them. */
+    /** Picks one at random. */
     static CrashMoment any(Random random) {
         return values()[random.nextInt(values().length)];
     }
 
-    /** The effects that come about all the same. */
+    /** Returns the effects that still take place. */
     List<NodeEffect> survivors(List<NodeEffect> effects) {
         List<Write> writes = NodeEffect.writes(effects);
         return switch (this) {

@@ -2,13 +2,13 @@ package io.timecoin.tools.simulation;
 
 import java.time.Duration;
 
-/** Networks of many masternodes. */
+/** Defines scenarios with many masternodes. */
 final class Crowds {
     private static final int HUNDRED = 100;
 
     private Crowds() {}
 
-    /** A hundred masternodes, each connected with all others, decide a block in each slot. */
+    /** A full mesh of a hundred masternodes decides a block in every slot. */
     static void hundredMasternodes(Simulation simulation) {
         VirtualNetwork network = simulation.network(HUNDRED);
         network.startAll();
@@ -20,7 +20,7 @@ final class Crowds {
         }
     }
 
-    /** So many masternodes live through so much time, and none is late. */
+    /** Runs a network of this size for this time, and requires that no node is late. */
     static VirtualNetwork live(Simulation simulation, int size, Duration time) {
         VirtualNetwork network = simulation.network(size);
         network.startAll();

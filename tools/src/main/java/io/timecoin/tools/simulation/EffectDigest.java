@@ -5,7 +5,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 
-/** Digests all effects of all nodes with their times: equal digests mean equal runs. */
+/** Hashes all effects of all nodes with their times, so that equal digests mean identical runs. */
 final class EffectDigest implements NetworkObserver {
     private Hash digest = Hash.ZERO;
 

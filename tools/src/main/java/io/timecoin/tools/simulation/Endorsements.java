@@ -14,14 +14,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** An invariant of rule set 3: a masternode gets its first seat only if a quorum of the voters has endorsed it, or lies. */
+/** Checks that under rule set 3 a first seat needs a quorum of voters that endorsed it or are Byzantine. */
 final class Endorsements implements NetworkObserver {
 
     private final Set<PublicKey> everSeated;
     private MemberSet voters;
     private long height;
 
-    /** The owners' lists, kept also when a node is removed. */
+    /** Nodes by key, for their endorsement lists; kept even after a node is removed. */
     private final Map<PublicKey, VirtualNode> owners = new TreeMap<>();
 
     Endorsements(Genesis genesis) {

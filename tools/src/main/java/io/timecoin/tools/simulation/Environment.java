@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Slow disks, torn networks and wrong clocks. */
+/** Defines scenarios with slow or full disks, network partitions and clock skew. */
 final class Environment {
     private Environment() {}
 
@@ -22,7 +22,7 @@ final class Environment {
         simulation.require(all.reached(all.due() - 1), "disks of 60 ms make blocks late");
     }
 
-    /** Each process of the node ends at its first write, and another one is started: the others do not mind. */
+    /** One node crashes at its first write after every restart, and the others are unaffected. */
     static void fullDisk(Simulation simulation) {
         VirtualNetwork network = Outages.running(simulation, 4);
         VirtualNode full = network.node(simulation.random().nextInt(4));
@@ -82,7 +82,7 @@ final class Environment {
         strangers(simulation, simulation.network(4));
     }
 
-    /** Two of four cannot reach each other: while a third restarts, the fourth passes on what they sign. */
+    /** Two of four nodes cannot reach each other. While a third restarts, the fourth relays their messages. */
     static void strangers(Simulation simulation, VirtualNetwork network) {
         network.conditions().estrange(Set.of(network.node(0), network.node(1)));
         network.startAll();
@@ -105,7 +105,7 @@ final class Environment {
         }
     }
 
-    /** Two masternodes get other addresses while they run, and lose their connections: each must hear of the other's. */
+    /** Two running masternodes change address and lose their connections; each must learn the other's address. */
     static void addressesChange(Simulation simulation) {
         VirtualNetwork network = Outages.running(simulation, simulation.random().nextInt(4, 8));
         for (VirtualNode node : network.nodes().subList(0, 2)) {
@@ -148,7 +148,7 @@ final class Environment {
         }
     }
 
-    /** Half of them start with a clock an hour slow, which would let them sleep for an hour; then it is put right. */
+    /** Half of the nodes start with a clock an hour slow, which would idle them for an hour; it is then corrected. */
     static void clockPutRight(Simulation simulation) {
         VirtualNetwork network = simulation.network(4);
         List<VirtualNode> slow = network.nodes().subList(0, 2);

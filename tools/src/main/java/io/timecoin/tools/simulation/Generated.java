@@ -11,8 +11,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A scenario that its seed chooses: size, block interval, CPU speed and a set of {@link Ingredient}s that all act at once. It
- * finds the faults where two features meet. Afterwards everything is repaired, and the network must recover.
+ * Generates a scenario from its seed: size, block interval, CPU speed and a set of simultaneous {@link Ingredient}s. It
+ * finds bugs in the interaction of features. Afterwards all faults are repaired, and the network must recover.
  */
 final class Generated {
     private enum Ingredient {
@@ -39,7 +39,7 @@ final class Generated {
     private static final int ACTIONS = 40;
     private static final int LONGEST_PAUSE_MILLIS = 2_500;
 
-    /** After the repair every node commits a new block within this time, and one interval. */
+    /** After the repair, every node commits a new block within this time plus one interval. */
     private static final Duration HEALING = Duration.ofSeconds(60);
 
     /** Blocks that a pruned node keeps. */
@@ -157,7 +157,7 @@ final class Generated {
         }
     }
 
-    /** The first node keeps all blocks, for a node that falls further behind than the others keep. */
+    /** Prunes any node but the first, which serves nodes that fall behind the others' retention. */
     private void prune(VirtualNode node) {
         long below = node.height() - KEPT_BLOCKS;
         if (node != network.node(0) && node.isUp() && below > node.disk().lowest()) {

@@ -51,7 +51,7 @@ final class HeapEstimate {
         return bytes;
     }
 
-    /** Queues what the object refers to, and returns its own bytes without the header. */
+    /** Queues the object's references, and returns its own size without the header. */
     private long visit(Object object) {
         return switch (object) {
             case byte[] bytes -> bytes.length;

@@ -5,9 +5,9 @@ import io.timecoin.node.chain.Transaction;
 import java.time.Duration;
 import java.util.List;
 
-/** An owner who signs one valid spend of each coin, and whose coins therefore never freeze, whatever a voter reports. */
+/** Simulates a coin owner who signs one valid spend per coin. No voter's report may freeze these coins. */
 final class HonestOwner {
-    /** A lock handover, a few rebroadcasts and the longest rounds fit in. */
+    /** Allows for a lock handover, a few rebroadcasts and the longest rounds. */
     static final Duration FINAL_WITHIN = Duration.ofSeconds(60);
 
     private final VirtualNetwork network;
@@ -15,7 +15,7 @@ final class HonestOwner {
     private final Transaction first;
     private final Transaction second;
 
-    /** Takes a coin of the spender, and plans a payment and one that spends its output. */
+    /** Takes one of the spender's coins, and prepares a payment and a child that spends its output. */
     HonestOwner(VirtualNetwork network, Spender spender) {
         this.network = network;
         this.spender = spender;
@@ -23,14 +23,14 @@ final class HonestOwner {
         this.second = spender.payAfter(first);
     }
 
-    /** What a faulty voter can report: the owner's refused attempt at the first payment, and a forgery of the second. */
+    /** Returns spends for a Byzantine voter to report: a rejected variant of the first, and a forged second. */
     List<Transaction> baitFor(VirtualNode liar) {
         return List.of(
                 spender.withoutFee(first),
                 SpendProof.sign(network.genesis().hash(), second, liar.signer()));
     }
 
-    /** Makes both payments, and requires that they become final. */
+    /** Submits both payments, and requires that they become final. */
     void pay(Simulation simulation) {
         for (Transaction payment : List.of(first, second)) {
             spender.insist(payment, () -> isFinal(payment));

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A process in somebody else's hands: it completes its handshakes like any node and then says whatever the test wants to
- * the one that it attacks.
+ * Simulates a malicious peer that completes normal handshakes and then sends its victim whatever messages a test
+ * chooses.
  */
 final class HostilePeer implements NetworkObserver {
     private final VirtualNetwork network;
@@ -17,21 +17,21 @@ final class HostilePeer implements NetworkObserver {
     private final VirtualNode victim;
     private final List<Message> answers = new ArrayList<>();
 
-    /** @param process whose connections it uses */
+    /** Creates a peer that uses the connections of {@code process}. */
     HostilePeer(VirtualNetwork network, VirtualNode process, VirtualNode victim) {
         this.network = network;
         this.process = process;
         this.victim = victim;
     }
 
-    /** Says something to the victim, and nothing that an honest node would. */
+    /** Sends an arbitrary message to the victim. */
     void say(Message message) {
         network.links()
                 .connection(process, victim)
                 .ifPresent(id -> network.links().send(process, id, message));
     }
 
-    /** What the victim has said to it since the last question. */
+    /** Returns all messages that the victim has sent to this peer. */
     List<Message> answers() {
         return List.copyOf(answers);
     }

@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The liveness property of payments (consensus.md, Finality): while the network is healthy, every final payment reaches a
- * block within {@link #BLOCKS} blocks, whatever its size and the block interval.
+ * Checks the liveness of payments (consensus.md, Finality): while the network is healthy, every final payment reaches a
+ * block within {@link #BLOCKS} blocks, regardless of its size and the block interval.
  */
 final class Inclusion {
     /**
-     * A payment is approved behind two budgets of others at most, and any two blocks in a row carry more than one budget. That
-     * makes four blocks, one for the payment itself, and one that it may be too new for.
+     * At most two budgets of payments are approved ahead of a payment, and two consecutive blocks carry more than one
+     * budget. That gives four blocks, plus one for the payment and one that it may be too new for.
      */
     static final int BLOCKS = 6;
 
     private final VirtualNetwork network;
 
-    /** For each payment that is final and in no block, the height when it was last seen not to be final. */
+    /** For each final payment that is not in a block, the last height at which it was not yet final. */
     private final Map<Hash, Long> finalAbove = new HashMap<>();
 
     private long height;
@@ -28,7 +28,7 @@ final class Inclusion {
         this.height = network.height();
     }
 
-    /** Checks the property from now on, once in each block interval. */
+    /** Starts checking the property once per block interval. */
     static void watch(VirtualNetwork network) {
         new Inclusion(network).check();
     }

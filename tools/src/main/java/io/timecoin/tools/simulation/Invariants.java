@@ -44,9 +44,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * What holds in every run, whatever happens (consensus.md, Guarantees): one block for a height, with a valid
- * certificate, the reward that is due, one UTXO set and the masternodes that follow from it; nobody honest signs twice,
- * or says what is not on its disk; no node forgets a height, and none halts.
+ * Checks the safety properties of every run (consensus.md, Guarantees): each height has one block, a valid certificate,
+ * the correct reward, one UTXO set and one membership; no honest node double-signs or sends a signature before
+ * persisting it; no node loses a height or halts.
  */
 final class Invariants implements NetworkObserver {
     private static final String PROPOSAL = "PROPOSAL";
@@ -70,9 +70,9 @@ final class Invariants implements NetworkObserver {
     private long commits;
 
     /**
-     * Invariants of one network.
+     * Creates the checker for one network.
      *
-     * @param excused nodes whose keys may sign anything
+     * @param excused selects the nodes whose keys may double-sign
      */
     Invariants(Genesis genesis, SignatureVerifier signatures, Predicate<VirtualNode> excused) {
         this.genesis = genesis;
@@ -84,7 +84,7 @@ final class Invariants implements NetworkObserver {
         membership.put(0L, Membership.genesis(genesis.memberSet()));
     }
 
-    /** Blocks committed, by all nodes. */
+    /** Returns the number of commits across all nodes. */
     long commits() {
         return commits;
     }
@@ -96,12 +96,12 @@ final class Invariants implements NetworkObserver {
                 .anyMatch(place -> place.key().equals(key) && place.kind().equals(PROPOSAL));
     }
 
-    /** The disk of the node was lost: it may be at any height again. */
+    /** Allows a node that lost its blocks to restart at a lower height. */
     void forgive(VirtualNode node) {
         heights.remove(node);
     }
 
-    /** The node is about to follow a rival chain, for which nothing here holds. */
+    /** Stops checking a node that is about to follow a rival chain. */
     void disown(VirtualNode node) {
         disowned.add(node);
     }
@@ -121,7 +121,7 @@ final class Invariants implements NetworkObserver {
         }
     }
 
-    /** A block of a history that nobody lived through. */
+    /** Records a pregenerated block that no running node committed. */
     private void learn(CertifiedBlock block) {
         decided.put(block.height(), new Decided(block.block().hash(), block.certificate().utxo()));
         follow(block.block());
@@ -136,7 +136,7 @@ final class Invariants implements NetworkObserver {
                         .after(block, genesis.type(), genesis.admission()));
     }
 
-    /** Who decides a height. */
+    /** Returns the voters of a height. */
     private MemberSet members(long height) {
         return membership.floorEntry(height - 1).getValue().set();
     }
@@ -193,7 +193,7 @@ final class Invariants implements NetworkObserver {
         check(block.certificate());
     }
 
-    /** The members share the reward and what the spends leave over. */
+    /** Checks that the members share the reward and the fees. */
     private void checkRewards(Block block, List<UtxoChange> changes) {
         List<Member> members =
                 membership.floorEntry(block.height() - 1).getValue().registered().members();
@@ -228,14 +228,14 @@ final class Invariants implements NetworkObserver {
         if (!here.equals(new Decided(certificate.block(), certificate.utxo()))) {
             throw new Violation("the certificate is of something else: " + certificate);
         }
-        // Only nodes that accept the record commit such a block, which scenarios check.
+        // Only nodes that accept the recovery record commit such a block; scenarios check that.
         if (certificate.round() == RecoveryId.ROUND) {
             return;
         }
         MemberSet members = members(certificate.height());
         List<CommitSignature> precommits = certificate.signatures();
         boolean holds = precommits.size() >= members.quorum() && areOfDifferentVoters(precommits);
-        // All nodes have the same signatures: each needs one look.
+        // All nodes hold the same signatures, so each is verified only once.
         Map<PublicKey, CommitSignature> seen =
                 verified.computeIfAbsent(
                         new Round(certificate.height(), certificate.round()), _ -> new TreeMap<>());
@@ -288,8 +288,8 @@ final class Invariants implements NetworkObserver {
     }
 
     /**
-     * A place is signed once, and what is signed there was on disk before it left: itself, or that the node has gone on
-     * to later rounds or heights and will not come back.
+     * Checks that a node signs each height, round and step once, and that before sending it persisted either the
+     * message or its advance to a later round or height.
      */
     private void once(
             VirtualNode node, Place place, Bytes signature, Predicate<ConsensusRecord> holds) {

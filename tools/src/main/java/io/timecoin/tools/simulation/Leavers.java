@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Voters leave under rule set 3, while others are down or lag. Blocks and payments must continue. */
+/** Defines scenarios in which voters leave under rule set 3 while others are down or lag. Liveness must hold. */
 final class Leavers {
     /** Long enough for every live voter to have led, and for a motion that should not pass to do so. */
     private static final int WAITING_BLOCKS = 12;
@@ -36,7 +36,7 @@ final class Leavers {
                 network, Duration.ofMinutes(2), () -> !leaver.isUp(), leaver + " is stopped");
     }
 
-    /** Of six voters two are down and a third asks to leave. Five would lack a quorum, so it waits until one is back. */
+    /** Of six voters, two are down. A third must wait to leave until one returns, as five would lack a quorum. */
     static void twoDownOneLeaving(Simulation simulation) {
         OpenChain chain = OpenChain.running(simulation, 6);
         VirtualNetwork network = chain.network();
@@ -81,8 +81,8 @@ final class Leavers {
     }
 
     /**
-     * One of four voters misses two changes: a departure and a seating. Then another is lost, and only a newcomer can be the second
-     * to hand it the locks.
+     * One of four voters misses a departure and a seating. Then another is lost, so that only the newcomer can be its
+     * second source for the lock handover.
      */
     static void newcomerHandsLocksOn(Simulation simulation) {
         OpenChain chain = OpenChain.running(simulation, 4);
@@ -104,7 +104,7 @@ final class Leavers {
         chain.requireAlive("with the approval of " + lagging);
     }
 
-    /** Waits for the motion and the lock handover, and ends the leaver's process for good. */
+    /** Waits for the motion and the lock handover, then removes the leaving node. */
     private static void leave(OpenChain chain, VirtualNode leaver) {
         chain.await(() -> !chain.isVoter(leaver), leaver + " has left");
         chain.awaitHandover(leaver);

@@ -8,15 +8,15 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 
-/** What the links of a network are like at the moment. */
+/** Holds the current latency, bandwidth, partitions and message loss of a simulated network. */
 final class LinkConditions {
     private static final Duration FASTEST = Duration.ofMillis(1);
     private static final Duration SLOWEST = Duration.ofMillis(3);
 
-    /** What messages may take in a network that nothing ails: as much as between continents. */
+    /** The highest latency that counts as healthy: about that between continents. */
     private static final Duration TOLERABLE = Duration.ofMillis(100);
 
-    /** Chooses messages that never arrive. */
+    /** Selects the messages to drop. */
     interface Loss {
         boolean affects(VirtualNode from, VirtualNode to, Message message);
     }
@@ -33,23 +33,23 @@ final class LinkConditions {
         this.random = random;
     }
 
-    /** Messages take between these times from now on. */
+    /** Sets the range of message latency. */
     void latency(Duration least, Duration most) {
         fastest = least;
         slowest = most;
     }
 
-    /** As at first: one to three milliseconds. */
+    /** Restores the default latency of 1 to 3 ms. */
     void usualLatency() {
         latency(FASTEST, SLOWEST);
     }
 
-    /** Each node sends so many bits a second from now on, over all its connections together; at first there is no limit. */
+    /** Limits each node's outbound bandwidth across all its connections; the default is unlimited. */
     void bandwidth(long bitsPerSecond) {
         uplink = OptionalLong.of(bitsPerSecond);
     }
 
-    /** In bits a second, if it is limited. */
+    /** Returns the outbound limit in bits per second, if any. */
     OptionalLong uplink() {
         return uplink;
     }
@@ -58,17 +58,17 @@ final class LinkConditions {
         return Duration.ofNanos(random.nextLong(fastest.toNanos(), slowest.toNanos() + 1));
     }
 
-    /** Nothing passes between a node of one of these sets and any other node outside of it. */
+    /** Partitions each of these sets from all nodes outside it. */
     void separate(List<Set<VirtualNode>> sets) {
         islands = sets.stream().map(Set::copyOf).toList();
     }
 
-    /** No two of these reach each other, and everybody else reaches all of them. */
+    /** Blocks the links among these nodes; all other nodes still reach them. */
     void estrange(Set<VirtualNode> nodes) {
         strangers = Set.copyOf(nodes);
     }
 
-    /** These messages are lost from now on, although their connections stay open. */
+    /** Drops these messages while their connections stay open. */
     void lose(Loss messages) {
         loss = Optional.of(messages);
     }
@@ -81,7 +81,7 @@ final class LinkConditions {
         return loss.isPresent() && loss.get().affects(from, to, message);
     }
 
-    /** Whether everybody reaches everybody in good time. */
+    /** Whether all nodes reach each other with no loss and tolerable latency. */
     boolean areGood() {
         return islands.isEmpty()
                 && loss.isEmpty()

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Nodes that come back to a chain which has gone far without them. */
+/** Defines scenarios in which a node returns after missing many blocks or losing its data. */
 final class LongAbsences {
     private LongAbsences() {}
 
@@ -29,8 +29,8 @@ final class LongAbsences {
     }
 
     /**
-     * It may sign nothing that contradicts what it signed before, though it knows nothing of it: half of the network is
-     * down, so that the height in which it has voted is still open when it comes back.
+     * A node that lost its disk must not contradict its earlier votes. Half of the network is down, so that the height
+     * at which it voted is still undecided when it returns.
      */
     static void lostDisk(Simulation simulation) {
         for (int i = 0; i < 4; i++) {
@@ -62,7 +62,7 @@ final class LongAbsences {
         }
     }
 
-    /** A reset keeps what the key has signed: the node signs nothing below that, even where nobody else is. */
+    /** A reset keeps the signing state, so the node signs nothing at lower heights, even when it runs alone. */
     static void resetBlocks(Simulation simulation) {
         VirtualNetwork network = Outages.running(simulation, 4);
         network.run(Duration.ofSeconds(simulation.random().nextInt(20)));

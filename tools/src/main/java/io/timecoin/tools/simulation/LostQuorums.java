@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Chains that lose their quorum, and survivors that recover them with every decided block. */
+/** Defines scenarios in which a chain loses its quorum and the survivors recover it with every decided block. */
 final class LostQuorums {
     private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -27,7 +27,7 @@ final class LostQuorums {
 
     private LostQuorums() {}
 
-    /** A network that has decided a few blocks, and whose next slot opens in a second. */
+    /** Returns a network that has decided a few blocks, and whose next slot opens in a second. */
     static VirtualNetwork running(
             Simulation simulation,
             int size,
@@ -109,7 +109,7 @@ final class LostQuorums {
         simulation.require(plan.seated().size() == 2, "the survivor that left has a seat");
     }
 
-    /** Five voters. The first so many are locked on the block in which node 0 leaves, and hear no more of the others. */
+    /** Returns five voters, the first {@code survivors} of them cut off and locked on the block that removes node 0. */
     private static VirtualNetwork lockedOnDeparture(Simulation simulation, int survivors) {
         VirtualNetwork network =
                 running(simulation, 5, AdmissionRule.FREE, SimulatedRegistrar.allocations());
@@ -132,7 +132,7 @@ final class LostQuorums {
         return network;
     }
 
-    /** A survivor dies before it signs the record, or after it alone has committed the record's blocks. */
+    /** A survivor crashes before it signs the record, or after it alone has committed the record's blocks. */
     static void survivorDies(Simulation simulation) {
         for (boolean commits : List.of(false, true)) {
             VirtualNetwork network = running(simulation, 7, AdmissionRule.CLOSED, List.of());
@@ -184,7 +184,7 @@ final class LostQuorums {
         survivors.awaitBlocks(plan, lost);
     }
 
-    /** Each half of a partition takes the other for lost. Every node follows only the record that its owner accepts. */
+    /** Each half of a partition treats the other as lost. A node follows only the record that its owner accepts. */
     static void bothHalvesRecover(Simulation simulation) {
         VirtualNetwork network = running(simulation, 4, AdmissionRule.FREE, List.of());
         List<VirtualNode> ours = network.nodes().subList(0, 2);

@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Masternodes of many owners stop and start again, and the chain goes on (consensus.md, Stopping). */
+/** Defines scenarios in which independent owners restart masternodes without a halt (consensus.md, Stopping). */
 final class Maintenance {
-    /** After so long a masternode knows that nobody has its yes. */
+    /** After this time a new process knows that it has no outstanding shutdown grant. */
     private static final Duration SETTLED = Duration.ofSeconds(11);
 
-    /** Five masternodes one after the other, each away for two seconds at most and then back for a block. */
+    /** Allows five sequential restarts, each with up to two seconds of downtime and then one block. */
     private static final Duration ALL_RESTARTED = Duration.ofSeconds(40);
 
     private static final Duration WAVE_BACK = Duration.ofSeconds(25);
 
     private static final int FAULTS = 40;
 
-    /** Most time between two faults, in milliseconds. */
+    /** Maximum time between two faults, in milliseconds. */
     private static final int PAUSE_MILLIS = 2_000;
 
     private Maintenance() {}
 
-    /** A fix came, and all owners tell theirs at one moment: no slot is missed. */
+    /** All owners request a shutdown at the same moment, and no slot is missed. */
     static void allAtOnce(Simulation simulation) {
         allAtOnce(simulation, simulation.network(simulation.random().nextInt(3, 12)));
     }
@@ -42,8 +42,8 @@ final class Maintenance {
     }
 
     /**
-     * Sixteen masternodes restart five at a time, so that all others are needed. Those of a wave are neighbours in the order
-     * of leaders, which is the worst case: up to five rounds in a row have none.
+     * Sixteen masternodes restart five at a time, so that all others are needed. A wave's members are consecutive
+     * leaders, which is the worst case: up to five rounds in a row have no leader.
      */
     static void widestWaves(Simulation simulation) {
         Random random = simulation.random();
@@ -75,7 +75,7 @@ final class Maintenance {
         }
     }
 
-    /** Some know nothing of questions; messages are late or lost, and whoever asks may die. */
+    /** Some nodes do not support shutdown requests, messages are late or lost, and a requester may crash. */
     static void withFaults(Simulation simulation) {
         Random random = simulation.random();
         VirtualNetwork network = simulation.network(random.nextInt(4, 10));

@@ -12,10 +12,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What {@code ./timenet bench node} takes from the simulator, once: a line {@code name value} for each figure. Times of
- * blocks are those of the virtual clock, so that the machine has no part in them.
- *
- * <pre>SEED</pre>
+ * Runs the simulator measurements of {@code ./timenet bench node} and prints a {@code name value} line for each. Block
+ * times use the virtual clock, so they do not depend on the machine. The only argument is a seed.
  */
 public final class MeasureSimulation {
     private static final int MASTERNODES = 4;
@@ -27,7 +25,7 @@ public final class MeasureSimulation {
     private static final int DEATHS = 5;
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /** The delays of messages for which there are aims. */
+    /** The latency ranges that have benchmark targets. */
     private enum Links {
         NEAR(1, 3),
         FAR(10, 30),
@@ -77,7 +75,7 @@ public final class MeasureSimulation {
         return commits;
     }
 
-    /** The same for heights whose first leader died a moment before its slot. */
+    /** The same for heights whose first leader crashed just before the slot. */
     private List<Double> takeovers(Links links) {
         List<Double> commits = new ArrayList<>();
         VirtualNetwork network = running(links, commits);
@@ -122,7 +120,7 @@ public final class MeasureSimulation {
                 .orElseThrow();
     }
 
-    /** Seconds of the network in a second of one processor, whatever else the machine does. */
+    /** Returns simulated seconds per CPU second, which is independent of other load on the machine. */
     private double crowdSpeed() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long start = threads.getCurrentThreadCpuTime();

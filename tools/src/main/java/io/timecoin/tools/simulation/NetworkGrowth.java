@@ -8,13 +8,13 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * What {@code ./timenet bench growth} takes from the simulator: processor time of the core, without signatures, sockets
- * and disk. Its one argument is a seed.
+ * Measures the core's CPU time in the simulator for {@code ./timenet bench growth}, excluding signatures, sockets and
+ * disk. The only argument is a seed.
  */
 public final class NetworkGrowth {
     private static final int PAYMENTS = 10_000;
 
-    /** Votes that all masternodes together receive in a measurement, about. */
+    /** Approximate number of votes that all masternodes receive in one measurement. */
     private static final int VOTES = 100_000;
 
     private NetworkGrowth() {}
@@ -22,7 +22,7 @@ public final class NetworkGrowth {
     /** Measures and prints. */
     public static void main(String[] arguments) {
         long seed = Long.parseLong(arguments[0]);
-        // The first of each kind is for the compiler.
+        // Warm up the JIT compiler.
         payment(seed, 1_000);
         vote(seed, 16);
         for (int pool : List.of(100, 1_000, PAYMENTS)) {
@@ -38,7 +38,7 @@ public final class NetworkGrowth {
         }
     }
 
-    /** The same payments in bursts of one size, each from its arrival to its block. */
+    /** Returns the microseconds per payment and node, from submission to block, in bursts of one size. */
     private static double payment(long seed, int burst) {
         VirtualNetwork network = running(seed, 4, Spender.allocations(PAYMENTS));
         Spender spender = new Spender(network, network.random(), false);
@@ -61,7 +61,7 @@ public final class NetworkGrowth {
         }
     }
 
-    /** Over whole intervals of heartbeats, which are five blocks long. */
+    /** Returns the microseconds per block, node and voter, over whole heartbeat intervals of five blocks. */
     private static double vote(long seed, int size) {
         VirtualNetwork network = running(seed, size, List.of());
         int blocks = 5 * Math.ceilDiv(VOTES, 5 * 2 * size * size);

@@ -3,14 +3,14 @@ package io.timecoin.tools.simulation;
 import io.timecoin.node.core.NodeEffect;
 import io.timecoin.node.core.NodeEvent;
 
-/** Watches a network; it changes nothing. */
+/** Observes a simulated network without changing it. */
 interface NetworkObserver {
-    /** A process of the node starts from what its disk holds. */
+    /** Called when a node's process starts from its disk. */
     default void started(VirtualNode node) {}
 
-    /** The node is about to process an event. */
+    /** Called before a node processes an event. */
     default void taking(VirtualNode node, NodeEvent event) {}
 
-    /** An effect of the node is being performed; what is to be stored is on its disk. */
+    /** Called for each effect of a node, after the step's writes are on its disk. */
     void performed(VirtualNode node, NodeEffect effect);
 }

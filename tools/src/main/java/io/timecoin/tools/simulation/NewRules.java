@@ -7,18 +7,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The rule set advances while the network runs, and the newest one removes masternodes that are gone. */
+/** Defines scenarios in which a running network activates new rule sets and removes absent masternodes. */
 final class NewRules {
     private static final Duration AWAY = Duration.ofSeconds(20);
     private static final Duration ABSENT = Duration.ofSeconds(80);
     private static final Duration NEVER = Duration.ofDays(1);
 
-    /** Every leader may have been refused, and backs off then. */
+    /** Allows for every leader to be rejected and back off. */
     private static final Duration DECIDED = Duration.ofMinutes(5);
 
     private NewRules() {}
 
-    /** The last owner is waited for, though one leader would not wait; then all agree while anything fails. */
+    /** Activation waits for the last owner despite one impatient leader; then all agree amid random faults. */
     static void moveOn(Simulation simulation) {
         VirtualNetwork network =
                 simulation.network(simulation.random().nextInt(4, 7), Spender.allocations());
@@ -56,7 +56,7 @@ final class NewRules {
         Payments.settle(simulation, network, spender);
     }
 
-    /** An owner is gone: its voter is unseated and later deregistered, although the others restart meanwhile. It can join again. */
+    /** An absent voter is unseated, then deregistered, although the others restart meanwhile. It can rejoin. */
     static void absentOwner(Simulation simulation) {
         OpenChain chain =
                 OpenChain.running(

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Masternodes register under rule set 3: they get no vote until a quorum endorses them, and cannot stop the chain. */
+/** Defines scenarios in which new rule set 3 masternodes cannot vote or halt the chain until endorsed. */
 final class Newcomers {
     private static final int REGISTRATIONS = 50;
 
-    /** Registered nodes that run for a while: as voters, they could take the quorum with them. */
+    /** Registered nodes that run for a while; if they were voters, stopping them could break the quorum. */
     private static final int RUNNING = 3;
 
-    /** The earlier rules take one registration per block, so these still wait when rule set 3 begins. */
+    /** Earlier rule sets admit one registration per block, so these are still queued when rule set 3 activates. */
     private static final int QUEUED = 3;
 
     /** One attempt in five fails to activate at the right block. */
@@ -27,7 +27,7 @@ final class Newcomers {
 
     private Newcomers() {}
 
-    /** Fifty strangers register with four voters. Those that ran disappear, and one voter crashes. */
+    /** Fifty unendorsed nodes register with four voters. Those that ran disappear, and one voter crashes. */
     static void flood(Simulation simulation) {
         OpenChain chain = OpenChain.running(simulation, 4);
         VirtualNetwork network = chain.network();
@@ -50,14 +50,14 @@ final class Newcomers {
         simulation.require(chain.membership().number() == 0, "registrations change the voters");
     }
 
-    /** Rule set 3 begins while registrations wait in the queue of the earlier rules. */
+    /** Rule set 3 activates while registrations wait in the earlier rule set's queue. */
     static void activationWithQueue(Simulation simulation) {
         simulation.require(
                 IntStream.range(0, ATTEMPTS).anyMatch(_ -> activates(simulation)),
                 "rule set 3 never meets a queue");
     }
 
-    /** Returns false if a leader that had just joined delayed the activation, so that the queue moved on. */
+    /** Returns false if a newly joined leader delayed the activation, so that the queue advanced. */
     private static boolean activates(Simulation simulation) {
         OpenChain chain = new OpenChain(simulation, 4, Timescale.USUAL);
         VirtualNetwork network = chain.network();
@@ -95,7 +95,7 @@ final class Newcomers {
         return true;
     }
 
-    /** A second owner's operator adds two masternodes to four. It is done without seats; they follow the endorsement. */
+    /** A second owner's operator adds two masternodes to four. Scaling completes before endorsement seats them. */
     static void twoJoinFour(Simulation simulation) {
         OpenChain chain = OpenChain.running(simulation, 4);
         VirtualNetwork network = chain.network();
@@ -121,8 +121,8 @@ final class Newcomers {
     }
 
     /**
-     * A snapshot or a light client is shown the blocks that changed the membership, without a seat motion. The newcomer is down
-     * by then, so later certificates and rewards also fit the voters before the motion.
+     * A membership proof for a snapshot or light client omits a seat motion. The newcomer is down by then, so later
+     * certificates and rewards also match the voters before the motion.
      */
     static void omittedMotion(Simulation simulation) {
         OpenChain chain = OpenChain.running(simulation, 4);

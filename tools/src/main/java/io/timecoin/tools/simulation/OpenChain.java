@@ -7,7 +7,7 @@ import io.timecoin.node.peers.PeerSettings;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** A simulated chain that admits masternodes and follows rule set 3, with the owners who use it. */
+/** Sets up a simulated chain with open admission and rule set 3, together with a registrar and a spender. */
 final class OpenChain {
 
     /** Registrations and deregistrations that the registrar can pay for. */
@@ -25,7 +25,7 @@ final class OpenChain {
     private final Spender spender;
     private final SimulatedRegistrar registrar;
 
-    /** A chain of rule set 1 whose nodes have not started. */
+    /** Creates a rule set 1 chain whose nodes have not started. */
     OpenChain(Simulation simulation, int voters, Timescale timescale) {
         this.simulation = simulation;
         this.timescale = timescale;
@@ -84,14 +84,14 @@ final class OpenChain {
                 "rule set 3 is in force");
     }
 
-    /** A new node with a key of its own. It is not started. */
+    /** Adds a node with its own key, without starting it. */
     VirtualNode add(String name) {
         VirtualNode node = network.add(network.keys().signer(name));
         configure(node);
         return node;
     }
 
-    /** With slow blocks come the main network's dial timeouts: redialling a lost node every 2 s would dominate a long run. */
+    /** Uses mainnet dial timeouts with slow blocks: redialling a lost node every 2 s would dominate a long run. */
     private void configure(VirtualNode node) {
         node.setup().configure(timescale.settings());
         if (timescale.interval().compareTo(VirtualNetwork.BLOCK_INTERVAL) > 0) {
@@ -99,7 +99,7 @@ final class OpenChain {
         }
     }
 
-    /** A new node that runs and is registered. Nobody has endorsed it. */
+    /** Starts and registers a new node that has no endorsements. */
     VirtualNode standby(String name) {
         VirtualNode node = add(name);
         network.start(node);
@@ -114,7 +114,7 @@ final class OpenChain {
         await(() -> isVoter(standby), standby + " is seated");
     }
 
-    /** Runs until a change of the membership is done. */
+    /** Runs until the condition holds, for at most the time of one membership change. */
     void await(BooleanSupplier condition, String sentence) {
         simulation.within(
                 network, network.blockInterval().multipliedBy(CHANGE_BLOCKS), condition, sentence);

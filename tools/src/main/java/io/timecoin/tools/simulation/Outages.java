@@ -4,22 +4,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Processes that stop and come back. */
+/** Defines scenarios in which processes crash and restart. */
 final class Outages {
     private static final Duration SOON = Duration.ofSeconds(10);
 
-    /** Heights to make up for after everything stood still; more by the system property simulation.outage. */
+    /** Heights to catch up after a full outage; the system property simulation.outage overrides it. */
     private static final int OUTAGE_HEIGHTS = Integer.getInteger("simulation.outage", 150);
 
-    /** Heights decided in a second after an outage, at the least, on links of a few milliseconds. */
+    /** Minimum heights decided per second after an outage, on links of a few milliseconds. */
     private static final int CATCH_UP_RATE = 25;
 
-    /** Writes of a node in its first heights, each of which is a moment to die at. */
+    /** Number of a node's first writes, each of which is a crash point. */
     private static final int PERSIST_POINTS = 24;
 
     private Outages() {}
 
-    /** A network that has decided its first heights. */
+    /** Returns a network that has decided its first heights. */
     static VirtualNetwork running(Simulation simulation, int size) {
         VirtualNetwork network = simulation.network(size);
         network.startAll();

@@ -9,9 +9,9 @@ import io.timecoin.node.wire.VotePhase;
 import java.time.Duration;
 import java.util.List;
 
-/** CPU and memory run short: being slow or lied to must not cause more work, or more memory. */
+/** Defines scenarios with scarce CPU and memory: slowness or Byzantine peers must not increase work or memory. */
 final class Overload {
-    /** What a node's core may hold: four fifths of the default heap. */
+    /** The limit for a node's core: four fifths of the default heap. */
     private static final long HEAP_BUDGET = 128_000_000;
 
     /** After a slowdown, every node commits a new block within this time. */
@@ -21,7 +21,7 @@ final class Overload {
 
     private Overload() {}
 
-    /** Thirteen nodes under payments get a five-hundredth of a core each, and then a whole one again. */
+    /** Thirteen nodes under payment load are throttled to 0.2 % of a core each, and then get a full core again. */
     static void slowdownEnds(Simulation simulation) {
         VirtualNetwork network = simulation.network(13, Spender.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
@@ -63,7 +63,7 @@ final class Overload {
                 "pairs shake hands more than once: " + begun);
     }
 
-    /** With three times the peers, a node works at most four times as much, also while a height is undecided. */
+    /** With three times the peers, a node does at most four times the work, even while a height is undecided. */
     static void workGrowsWithTheVoters(Simulation simulation) {
         Duration few = workWhileUndecided(simulation, 7);
         Duration many = workWhileUndecided(simulation, 19);

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The owners of the masternodes of a network, who know nothing of each other: they tell theirs to stop, and start them
- * again. They notice when one goes though the others are too few.
+ * Simulates independent masternode owners who request shutdowns and restart their nodes. It reports a violation if a
+ * granted shutdown leaves less than a quorum.
  */
 final class Owners {
-    /** Who died, or was cut off, so short a time ago could not be missing in the answers. */
+    /** A crash or partition this recent cannot be reflected in the shutdown answers yet. */
     private static final Duration A_MOMENT = Duration.ofSeconds(5);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
@@ -26,7 +26,7 @@ final class Owners {
     private Instant cutSince = Instant.MAX;
     private boolean quiet;
 
-    /** @param longestStop most time between the end of a process and its next start, in milliseconds */
+    /** Creates the owners; {@code longestStop} is the maximum downtime before a restart, in milliseconds. */
     Owners(Simulation simulation, VirtualNetwork network, int longestStop) {
         this.simulation = simulation;
         this.network = network;
@@ -34,7 +34,7 @@ final class Owners {
         look();
     }
 
-    /** Nothing fails, so nobody has a reason to go before the others can spare it. */
+    /** Requires that every shutdown is granted, since there are no faults. */
     void expectNoFaults() {
         quiet = true;
     }
@@ -45,7 +45,7 @@ final class Owners {
         }
     }
 
-    /** The process of a node dies, also while it waits to stop; it is started again. */
+    /** Kills a node's process, even while it waits to shut down, and restarts it later. */
     void kill(VirtualNode node) {
         if (node.isUp()) {
             node.crash();
@@ -64,7 +64,7 @@ final class Owners {
         cutSince = Instant.MAX;
     }
 
-    /** Whether all who were told to stop have done so, and everybody is there. */
+    /** Whether all requested shutdowns have completed, and all nodes are up and on schedule. */
     boolean areDone() {
         return told.isEmpty() && network.down().isEmpty() && network.reached(network.due());
     }

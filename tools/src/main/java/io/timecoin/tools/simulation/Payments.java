@@ -9,16 +9,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Money moves while the network runs, and while it fails. */
+/** Defines scenarios with payments on a healthy network and under faults. */
 final class Payments {
     private static final Duration A_WHILE = Duration.ofSeconds(12);
 
-    /** Two blocks carry what was certified, also after a round or two without one. */
+    /** Time for two blocks to include the certified payments, even after a failed round or two. */
     private static final Duration SETTLED = Duration.ofSeconds(30);
 
     private Payments() {}
 
-    /** Nothing fails: every payment is final and in a block at every node. */
+    /** Without faults, every payment becomes final and reaches a block at every node. */
     static void everyPayment(Simulation simulation) {
         VirtualNetwork network = simulation.network(4, Spender.allocations());
         Spender spender = new Spender(network, simulation.random(), false);
@@ -38,7 +38,7 @@ final class Payments {
                 "every payment is in a block at every node");
     }
 
-    /** Anything fails and owners spend twice: no coin has two certificates, and all that is certified gets into a block. */
+    /** Under random faults and double spends, no coin gets two certificates, and certified payments reach a block. */
     static void doubleSpends(Simulation simulation) {
         VirtualNetwork network =
                 simulation.network(simulation.random().nextInt(3, 6), Spender.allocations());
@@ -51,7 +51,7 @@ final class Payments {
         settle(simulation, network, spender);
     }
 
-    /** Nothing that was final is lost, and no coin was promised twice. */
+    /** Requires that no final payment is lost and no coin is certified twice. */
     static void settle(Simulation simulation, VirtualNetwork network, Spender spender) {
         simulation.within(
                 network,

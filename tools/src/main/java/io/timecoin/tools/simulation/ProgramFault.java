@@ -12,24 +12,24 @@ import io.timecoin.node.wire.StopMessage.StopAnswer;
 import java.util.List;
 import java.util.Optional;
 
-/** A mistake that a program could make. */
+/** Lists the software defects that can be injected into a simulated node. */
 enum ProgramFault {
-    /** It agrees whoever has its yes already. */
+    /** Grants every shutdown request, even while another grant is outstanding. */
     YES_TO_TWO,
-    /** It goes and says nothing. */
+    /** Shuts down without sending a goodbye. */
     NO_GOODBYE,
-    /** It asks nobody to pass anything on, so nobody does. */
+    /** Never asks its peers to relay messages. */
     NOT_PASSED_ON,
-    /** It signs blocks, and its approvals of payments never leave. */
+    /** Signs blocks, but never sends payment approvals. */
     NO_APPROVALS,
-    /** It approves payments, and its votes never leave. */
+    /** Approves payments, but never sends votes. */
     NO_VOTES,
-    /** Its lock reports never leave. */
+    /** Never sends lock reports. */
     NO_LOCK_REPORTS,
-    /** Like release 1.0.0, it sends neither the probe nor a heartbeat on connecting. */
+    /** Like release 1.0.0, sends neither the probe nor a heartbeat on connecting. */
     FIRST_RELEASE;
 
-    /** What it sends in place of the message, if anything. */
+    /** Returns the message that is sent instead, if any. */
     Optional<Message> insteadOf(Message message) {
         return switch (this) {
             case NO_GOODBYE -> Optional.of(message).filter(said -> !(said instanceof Goodbye));

@@ -3,11 +3,11 @@ package io.timecoin.tools.simulation;
 import java.time.Duration;
 
 /**
- * What holds in every run besides {@link Invariants}: a network that nothing ails goes on, every node of it, within a
- * bound after the last fault (consensus.md, Guarantees, guarantee 3).
+ * Checks liveness in every run, alongside {@link Invariants}: every node of a healthy network advances within a bounded
+ * time after the last fault (consensus.md, Guarantees, guarantee 3).
  */
 final class ProgressChecks {
-    /** Rounds may have grown to eight seconds for each step; then a fault ends, and the next round or two decide. */
+    /** Step timeouts may have grown to eight seconds when a fault ends; the next round or two must then decide. */
     private static final Duration BOUND = Duration.ofSeconds(40);
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
@@ -15,7 +15,7 @@ final class ProgressChecks {
     private final VirtualNetwork network;
     private long height;
 
-    /** Looks in a row at a network that is well and behind its schedule, and of which somebody stood still. */
+    /** Consecutive polls at which the network was healthy but its lowest node was late and did not advance. */
     private long still;
 
     private Duration redialling = Duration.ZERO;
@@ -24,7 +24,7 @@ final class ProgressChecks {
         this.network = network;
     }
 
-    /** Looks at the network from now on, every second of its time. */
+    /** Starts polling the network once per simulated second. */
     static void watch(VirtualNetwork network) {
         new ProgressChecks(network).look();
     }
@@ -49,7 +49,7 @@ final class ProgressChecks {
         network.after(LOOK_EVERY, this::look);
     }
 
-    /** After a long partition the next dial is up to a whole backoff away. Only then has the fault ended for the node. */
+    /** After a long partition, the next dial may be a full backoff away. Until then the fault lasts for that node. */
     private boolean mayBeRedialling(VirtualNode node) {
         return redialling.compareTo(node.setup().longestDialWait()) < 0
                 && node.status().peers().size() < network.members().size() - 1;

@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Anything at any time; and when it ends, the network goes on. */
+/** Defines scenarios that inject random faults and then require the network to recover. */
 final class RandomFaults {
     private static final int FAULTS = 40;
 
-    /** Most time between two faults, in milliseconds. */
+    /** Maximum time between two faults, in milliseconds. */
     private static final int PAUSE_MILLIS = 2_500;
 
-    /** After the last fault somebody decides again within this time: rounds have grown to eight seconds. */
+    /** Time to decide again after the last fault, when round timeouts have grown to eight seconds. */
     private static final Duration HEALING = Duration.ofSeconds(40);
 
-    /** Most that a clock is put forward or back, in milliseconds: fifteen slots. */
+    /** Maximum clock skew in either direction, in milliseconds: fifteen slots. */
     private static final int SKEW_MILLIS = 30_000;
 
-    /** Any of so many earliest actions may be next. */
+    /** The scheduler picks at random among this many of the earliest actions. */
     private static final int DISORDER = 12;
 
     private RandomFaults() {}
@@ -36,7 +36,7 @@ final class RandomFaults {
         run(simulation, network);
     }
 
-    /** Time means nothing: any message may be late, any timer early. */
+    /** Uses an asynchronous scheduler: any message may be late, and any timer early. */
     static void asynchronous(Simulation simulation) {
         int size = simulation.random().nextBoolean() ? 4 : 7;
         VirtualNetwork network = simulation.network(size);
@@ -45,7 +45,7 @@ final class RandomFaults {
         run(simulation, network);
     }
 
-    /** Strikes a network for a while, then repairs it and expects it to go on. */
+    /** Injects faults for a while, then repairs the network and requires it to recover. */
     static void run(Simulation simulation, VirtualNetwork network) {
         network.startAll();
         for (int i = 0; i < FAULTS; i++) {

@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Payments that are in no block when the quorum is lost. A recovery reverses none that was final. */
+/** Defines scenarios with pending payments when the quorum is lost. A recovery must not reverse a final one. */
 final class RecoveredPayments {
     /** Long enough for approvals, and too short for the payment to reach a block. */
     private static final Duration APPROVED = Duration.ofMillis(200);
@@ -24,7 +24,7 @@ final class RecoveredPayments {
 
     private RecoveredPayments() {}
 
-    /** The two survivors have locked rival spends. They cannot tell whether the lost voters certified one. */
+    /** The two survivors have locked conflicting spends and cannot know whether the lost voters certified one. */
     static void splitCoin(Simulation simulation) {
         for (boolean certified : List.of(false, true)) {
             VirtualNetwork network =
@@ -64,7 +64,7 @@ final class RecoveredPayments {
         }
     }
 
-    /** One survivor holds the certificate of a final payment's parent. The other has locked the parent's rival. */
+    /** One survivor holds the certificate of a final payment's parent. The other has locked a conflicting spend. */
     static void certificateOfOneSurvivor(Simulation simulation) {
         VirtualNetwork network =
                 LostQuorums.running(simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
@@ -92,7 +92,7 @@ final class RecoveredPayments {
         survivors.awaitInBlocks(List.of(parent.txid(), child.txid()));
     }
 
-    /** As many voters as a recovery can do without are lost at a random moment, on slow links and under payments. */
+    /** The most voters that a recovery tolerates are lost at a random moment, on slow links and under load. */
     static void atAnyMoment(Simulation simulation) {
         Random random = simulation.random();
         AdmissionRule admission = random.nextBoolean() ? AdmissionRule.CLOSED : AdmissionRule.FREE;

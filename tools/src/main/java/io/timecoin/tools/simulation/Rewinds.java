@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All voters are rewound to a backup, and nodes that still hold the dropped branch return. */
+/** Defines scenarios in which all voters are rewound to a backup, and nodes with the dropped branch return. */
 final class Rewinds {
     private static final Duration A_WHILE = Duration.ofSeconds(40);
 
@@ -23,7 +23,7 @@ final class Rewinds {
         returning = network.add(network.keys().signer("returning"));
     }
 
-    /** The mirror is there from the first moment, when the voters could still take its blocks. */
+    /** The mirror node is up from the start, when the voters could still sync its blocks. */
     static void mirrorReturns(Simulation simulation) {
         Rewinds rewind = new Rewinds(simulation);
         rewind.returning.setup().configure(SyncSettings.DEFAULT.withMirror(true));
@@ -32,7 +32,7 @@ final class Rewinds {
         rewind.requireThatOnlyItIsUnready();
     }
 
-    /** A full node returns while the voters decide the heights again that it has certificates for, or after they are past them. */
+    /** A full node returns while the voters decide the dropped heights again, or after they have passed them. */
     static void fullNodeReturns(Simulation simulation) {
         Rewinds rewind = new Rewinds(simulation);
         long dropped = rewind.rewindAll();

@@ -7,24 +7,24 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 
-/** Liveness of rollouts: the real rollout core upgrades real nodes, with the default gates and deadlines. */
+/** Defines scenarios in which the real rollout core upgrades real nodes, with the default gates and deadlines. */
 final class Rollouts {
 
     static final VirtualImage CURRENT = VirtualImage.healthy("1.1.0");
     static final VirtualImage NEXT = VirtualImage.healthy("1.1.1");
 
-    /** Those of the test network, of the boundary of {@code blocks.when: Auto}, and of the main network. */
+    /** The block intervals of the testnet, of the {@code blocks.when: Auto} threshold, and of the mainnet. */
     static final List<Duration> INTERVALS =
             List.of(Duration.ofSeconds(2), Duration.ofMinutes(1), Duration.ofMinutes(10));
 
     private static final List<Integer> SIZES = List.of(4, 10, 16);
 
-    /** Only ends a run in which the rollout's own deadlines never do. */
+    /** A backstop for runs in which the rollout's own deadlines never fire. */
     private static final Duration FOR_EVER = Duration.ofHours(4);
 
     private Rollouts() {}
 
-    /** A healthy image, on a network whose size and block interval the seed chooses. */
+    /** Rolls out a healthy image on a network whose size and block interval the seed chooses. */
     static void healthyImage(Simulation simulation) {
         Random random = simulation.random();
         VirtualNetwork network =
@@ -35,7 +35,7 @@ final class Rollouts {
         upgrade(simulation, network, operator, NEXT);
     }
 
-    /** A hundred masternodes at each block interval. */
+    /** Upgrades a hundred masternodes at each block interval. */
     static void hundredMasternodes(Simulation simulation) {
         for (Duration interval : INTERVALS) {
             VirtualNetwork network = simulation.network(100, interval, List.of());
@@ -108,7 +108,7 @@ final class Rollouts {
         return ended;
     }
 
-    /** Runs until the rollout of the current spec has ended, in whatever way. */
+    /** Runs until the rollout of the current spec has ended, with any outcome. */
     static RolloutStatus end(
             Simulation simulation, VirtualNetwork network, VirtualOperator operator) {
         simulation.within(

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What may befall a network, and what it must do all the same. Each is a script that a seed makes different. */
+/** Lists the simulator's scenarios. Each is a script of faults and expectations that a seed varies. */
 enum Scenario {
     EVERY_SLOT,
     ONE_NODE_BEHIND,
@@ -88,7 +88,7 @@ enum Scenario {
     REPORT_FLOOD,
     GENERATED;
 
-    /** Runs it to its end. */
+    /** Runs the scenario to completion. */
     void run(Simulation simulation) {
         switch (this) {
             case EVERY_SLOT -> Outages.everySlot(simulation);
@@ -176,7 +176,7 @@ enum Scenario {
         }
     }
 
-    /** Whether it is so large that once is enough for a command that runs all of them again and again. */
+    /** Whether the scenario is so expensive that a repeating run executes it only once. */
     boolean isLarge() {
         return this == HUNDRED_MASTERNODES
                 || this == ROLLOUT_OF_HUNDRED
@@ -185,12 +185,12 @@ enum Scenario {
                 || this == RETURN_AFTER_TEN_THOUSAND_BLOCKS;
     }
 
-    /** How the command line calls it. */
+    /** Returns the scenario's command-line name. */
     String commandName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The scenario that the command line calls so. */
+    /** Finds a scenario by its command-line name. */
     static Optional<Scenario> named(String name) {
         return Arrays.stream(values())
                 .filter(scenario -> scenario.commandName().equals(name))

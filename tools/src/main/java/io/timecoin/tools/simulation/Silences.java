@@ -9,14 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Masternodes fall silent under rule set 3. Voters lose their seats and standbys their registrations, but only if they are gone. */
+/** Defines rule set 3 scenarios in which silent voters are unseated and silent standbys deregistered, but no others. */
 final class Silences {
-    /** An hour of 15 blocks and three heartbeats, and a day of one hour. */
+    /** Shortens an hour to 15 blocks and three heartbeats, and a day to one such hour. */
     private static final Timescale PACE =
             Timescale.shortened(
                     VirtualNetwork.BLOCK_INTERVAL, Duration.ofSeconds(30), Duration.ofSeconds(210));
 
-    /** Blocks by which the hour of a silent voter may end earlier at one node than at another. */
+    /** Blocks by which a silent voter's timeout may expire earlier at one node than at another. */
     private static final int EARLY_BLOCKS = 2;
 
     /** An hour of six blocks, as on the main network. */
@@ -24,12 +24,12 @@ final class Silences {
             Timescale.shortened(
                     Duration.ofSeconds(10), Duration.ofMinutes(1), Timescale.USUAL.week());
 
-    /** Blocks with a registration each: those of the short hour, and as many for the motion. */
+    /** Blocks with one registration each: enough for the shortened hour, and as many again for the motion. */
     private static final int REGISTRATIONS = 30;
 
     private Silences() {}
 
-    /** One of five voters is lost while every block registers another stranger. */
+    /** One of five voters is lost while every block registers another standby. */
     static void lostAmidRegistrations(Simulation simulation) {
         OpenChain chain = OpenChain.running(simulation, 5, PACE);
         VirtualNetwork network = chain.network();
@@ -76,14 +76,14 @@ final class Silences {
         chain.requireAlive("with three of the first seven voters");
     }
 
-    /** Whether the node has heard nothing of the voter for an hour, or has unseated it. */
+    /** Whether the node has not heard from the voter for an hour, or has unseated it. */
     private static boolean hasTimedOut(VirtualNode node, VirtualNode voter) {
         return node.status().seats().voters().stream()
                 .filter(seat -> seat.nodeId().equals(voter.id().toHex()))
                 .allMatch(seat -> seat.silentSeconds() >= SLOW_BLOCKS.hour().toSeconds());
     }
 
-    /** Only a leader that tried the motion before the hour was over for the others may hold it back. */
+    /** Requires that a leader omits the motion only if it tried it before the others' timeout had expired. */
     private static void requirePromptUnseating(
             Simulation simulation, OpenChain chain, VirtualNode lost) {
         VirtualNetwork network = chain.network();
@@ -137,8 +137,8 @@ final class Silences {
     }
 
     /**
-     * Five voters are upgraded, hibernate, and wake one by one: four wait for an hour until the last of them is reachable, then the missed blocks are
-     * decided in moments without the fifth. Only when it is really gone is it unseated, and it returns without an endorsement.
+     * Five upgraded voters hibernate and resume one by one. Four wait an hour for a quorum, then catch up without the
+     * fifth, which is unseated only after an hour of blocks and returns without an endorsement.
      */
     static void staggeredWaking(Simulation simulation) {
         OpenChain chain = new OpenChain(simulation, 5, PACE);

@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The simulator's command line: runs scenarios with one seed after the other, for some time or once.
+ * Implements {@code timenet sim}, which runs scenarios with successive seeds, once or for a given time.
  *
- * <pre>--seed N --scenario S --minutes M --trace</pre>
- *
- * Without a scenario all of them take turns, the largest the first one only. The last line counts runs, commits and violations.
+ * <p>The options are {@code --seed N --scenario S --minutes M --trace}. Without a scenario it runs all of them in turn,
+ * the largest only with the first seed. The last output line counts runs, commits and violations.
  */
 public final class Simulate {
     private static final String USAGE =
@@ -24,7 +23,7 @@ public final class Simulate {
     /** Exit code of a run that found a violation. */
     private static final int VIOLATED = 1;
 
-    /** Exit code of a wrong command line. */
+    /** Exit code of a usage error. */
     private static final int MISUSED = 2;
 
     private final SimulateOptions options;
@@ -38,7 +37,7 @@ public final class Simulate {
         this.out = out;
     }
 
-    /** Runs the command and ends the process: 0 without violations, 1 with some, 2 for a wrong command line, 6 for lost output. */
+    /** Runs the command and exits with 0, or 1 for violations, 2 for a usage error, 6 for lost output. */
     public static void main(String[] arguments) {
         CheckedOutput out = CheckedOutput.standardOutput();
         System.exit(out.exitCode("timenet sim", run(arguments, out), System.err));
@@ -86,7 +85,7 @@ public final class Simulate {
         commits += simulation.commits();
     }
 
-    /** What a failed run is told as, with the command that repeats it. */
+    /** Describes a failed run, with the command that reproduces it. */
     static String sentence(Scenario scenario, long seed, Throwable found) {
         return "%s with seed %d: %s; repeat it with ./timenet sim --seed %d --scenario %s --trace"
                 .formatted(

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the command line asks for.
+ * Holds the simulator's command-line options.
  *
- * @param seed of the first turn; each further turn takes the next one
- * @param scenarios of each turn
- * @param time after which no further turn begins; none for one turn
+ * @param seed the seed of the first iteration; each further iteration uses the next one
+ * @param scenarios the scenarios of each iteration
+ * @param time the time after which no new iteration starts; zero for a single iteration
  */
 record SimulateOptions(long seed, List<Scenario> scenarios, Duration time, boolean trace) {
-    /** Reads the command line; nothing where it makes no sense. */
+    /** Parses the command line; empty if it is invalid. */
     static Optional<SimulateOptions> parse(List<String> arguments) {
         SimulateOptions options =
                 new SimulateOptions(1, List.of(Scenario.values()), Duration.ZERO, false);

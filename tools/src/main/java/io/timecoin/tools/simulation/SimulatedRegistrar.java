@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 
-/** The owner of masternodes that join and leave while the network runs; tells nodes of it until a block has done it. */
+/** Simulates an owner who registers and deregisters masternodes, resubmitting each change until it is in a block. */
 final class SimulatedRegistrar {
     private static final String NAME = "registrar";
     private static final int COINS = 30;
@@ -39,7 +39,7 @@ final class SimulatedRegistrar {
     private final Deque<Utxo> coins = new ArrayDeque<>();
     private final List<VirtualNode> endorsed = new ArrayList<>();
 
-    /** @param spender by whom it reaches the nodes */
+    /** Creates a registrar that submits its transactions through the spender. */
     SimulatedRegistrar(VirtualNetwork network, Random random, Spender spender) {
         this.network = network;
         this.random = random;
@@ -51,12 +51,12 @@ final class SimulatedRegistrar {
                 .forEach(coins::add);
     }
 
-    /** The coins of a registrar and a spender in the first block of a network. */
+    /** Returns the genesis allocations of a registrar and a spender. */
     static List<Genesis.Allocation> allocations() {
         return allocations(COINS);
     }
 
-    /** The same with coins for so many changes. */
+    /** The same, with coins for this many membership changes. */
     static List<Genesis.Allocation> allocations(int coins) {
         String address = address(new StubSignatures().signer(NAME)).toString();
         List<Genesis.Allocation> all = new ArrayList<>(Spender.allocations());
@@ -64,14 +64,14 @@ final class SimulatedRegistrar {
         return all;
     }
 
-    /** The node becomes a voter by and by: it is registered, and every owner endorses it. */
+    /** Registers the node and has every owner endorse it, so that it eventually becomes a voter. */
     void join(VirtualNode node) {
         endorsed.add(node);
         network.nodes().forEach(other -> endorsed.forEach(other::endorse));
         register(node);
     }
 
-    /** The node is registered by and by, with or without collateral. */
+    /** Submits the node's registration, with or without collateral. */
     void register(VirtualNode node) {
         MasternodeTier tier = random.nextBoolean() ? MasternodeTier.FREE : MasternodeTier.BRONZE;
         Member member =
@@ -95,7 +95,7 @@ final class SimulatedRegistrar {
         spender.insist(transaction, () -> isInBlock(transaction));
     }
 
-    /** The node leaves by and by: its owner takes the collateral back, or it says so itself. */
+    /** Deregisters the node, either by spending its collateral or with a leave record that it signs. */
     void leave(VirtualNode node) {
         Optional<Utxo> deposit =
                 deposit(node).filter(coin -> coin.value() > 0 && random.nextBoolean());
@@ -114,7 +114,7 @@ final class SimulatedRegistrar {
         spender.insist(transaction, () -> isInBlock(transaction));
     }
 
-    /** Whether the node decides the height above the highest head. */
+    /** Whether the node is a voter at the height above the highest head. */
     boolean isMember(VirtualNode node) {
         return network.members().contains(node.signer().publicKey());
     }
@@ -128,7 +128,7 @@ final class SimulatedRegistrar {
                 .contains(node.signer().publicKey());
     }
 
-    /** Whether another one may join or leave. */
+    /** Whether a coin is left for another membership change. */
     boolean hasCoins() {
         return !coins.isEmpty();
     }

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** One run of a scenario: its seed, its networks with the invariants over them, and what it expects of them. */
+/** Holds one run of a scenario: its seed, its networks with their invariant checks, and its assertions. */
 final class Simulation {
     private final long seed;
     private final Random random;
@@ -23,9 +23,9 @@ final class Simulation {
     private final List<Invariants> invariants = new ArrayList<>();
 
     /**
-     * A run that has not begun.
+     * Creates a run.
      *
-     * @param observers that see every effect besides the invariants
+     * @param observers additional observers that see every effect
      */
     Simulation(long seed, List<NetworkObserver> observers) {
         this.seed = seed;
@@ -33,32 +33,32 @@ final class Simulation {
         this.observers = List.copyOf(observers);
     }
 
-    /** Random choices of the scenario. */
+    /** Returns the source of the scenario's random choices. */
     Random random() {
         return random;
     }
 
-    /** A network of so many masternodes, none of which runs yet; the invariants watch it. */
+    /** Creates a network of stopped masternodes, with invariant checks. */
     VirtualNetwork network(int size) {
         return network(size, List.of());
     }
 
-    /** The same, with coins in its first block. */
+    /** The same, with genesis allocations. */
     VirtualNetwork network(int size, List<Genesis.Allocation> coins) {
         return network(size, AdmissionRule.CLOSED, coins);
     }
 
-    /** The same, and masternodes may join and leave. */
+    /** The same, with an admission rule. */
     VirtualNetwork network(int size, AdmissionRule admission, List<Genesis.Allocation> coins) {
         return network(size, VirtualNetwork.BLOCK_INTERVAL, admission, coins);
     }
 
-    /** A closed network with so much time between two slots. */
+    /** Creates a closed network with the given block interval. */
     VirtualNetwork network(int size, Duration blockInterval, List<Genesis.Allocation> coins) {
         return network(size, blockInterval, AdmissionRule.CLOSED, coins);
     }
 
-    /** A network with any block interval and admission. */
+    /** Creates a network with any block interval and admission rule. */
     VirtualNetwork network(
             int size,
             Duration blockInterval,
@@ -81,37 +81,37 @@ final class Simulation {
         return network;
     }
 
-    /** The key of this node may sign anything from now on: it is no longer in honest hands. */
+    /** Exempts this node's key from the double-signing check. */
     void excuse(VirtualNode node) {
         excused.add(node);
     }
 
-    /** The node leaves this chain for a rival one, and the invariants stop watching it. */
+    /** Stops checking a node that leaves this chain for a rival one. */
     void disown(VirtualNode node) {
         node.standApart();
         invariants.getLast().disown(node);
     }
 
-    /** The node loses everything but its key. */
+    /** Erases everything that the node has stored, except its key. */
     void loseDisk(VirtualNode node) {
         node.loseDisk();
         invariants.getLast().forgive(node);
     }
 
-    /** The node loses its blocks and keeps what its key has signed. */
+    /** Erases the node's blocks and keeps its signing state. */
     void resetBlocks(VirtualNode node) {
         node.disk().forgetBlocks();
         invariants.getLast().forgive(node);
     }
 
-    /** Makes the owner of a masternode lie. */
+    /** Makes a masternode Byzantine in consensus. */
     void corrupt(VirtualNetwork network, VirtualNode node) {
         node.corrupt(
                 new ByzantineMember(
                         node.signer(), network.genesis().hash(), new Random(random.nextLong())));
     }
 
-    /** Makes the owner of a masternode lie outside of consensus, and report the bait as locked. */
+    /** Makes a masternode Byzantine outside consensus, so that it reports the bait as locked. */
     void corruptApprovals(VirtualNetwork network, VirtualNode node, List<Transaction> bait) {
         node.corrupt(
                 new ByzantineApprover(
@@ -126,12 +126,12 @@ final class Simulation {
         return invariants.getLast().hasProposed(node);
     }
 
-    /** Blocks committed, by all nodes. */
+    /** Returns the number of commits across all nodes. */
     long commits() {
         return invariants.stream().mapToLong(Invariants::commits).sum();
     }
 
-    /** Runs until the condition holds, and says how long it took. */
+    /** Runs until the condition holds and returns the elapsed time; a timeout is a violation. */
     Duration within(
             VirtualNetwork network, Duration limit, BooleanSupplier condition, String sentence) {
         Instant start = network.now();

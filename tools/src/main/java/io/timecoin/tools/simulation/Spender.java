@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** An owner of many coins who pays now and then, and may give two masternodes different spends of one coin. */
+/** Simulates a coin owner who pays periodically, and may send conflicting spends to two masternodes. */
 final class Spender {
     private static final String NAME = "spender";
     private static final int COINS = 60;
@@ -35,7 +35,7 @@ final class Spender {
 
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
-    /** By then a payment is final where nothing fails. */
+    /** Time for a payment to become final without faults. */
     private static final Duration CERTIFIED_AFTER = Duration.ofMillis(500);
 
     private final VirtualNetwork network;
@@ -47,7 +47,7 @@ final class Spender {
     private final Map<Hash, Transaction> transactions = new TreeMap<>();
     private boolean spending;
 
-    /** @param cheats whether some coins are spent twice */
+    /** Creates a spender, which double-spends some coins if {@code cheats} is set. */
     Spender(VirtualNetwork network, Random random, boolean cheats) {
         this.network = network;
         this.random = random;
@@ -60,39 +60,39 @@ final class Spender {
                 .forEach(coins::add);
     }
 
-    /** The coins of a spender in the first block of a network. */
+    /** Returns a spender's genesis allocations. */
     static List<Genesis.Allocation> allocations() {
         return allocations(COINS);
     }
 
-    /** So many of them. */
+    /** Returns allocations for this many coins. */
     static List<Genesis.Allocation> allocations(int coins) {
         Signer owner = new StubSignatures().signer(NAME);
         return Collections.nCopies(coins, new Genesis.Allocation(address(owner).toString(), COIN));
     }
 
-    /** Spends from now on, until {@link #stop} or until no coin is left. */
+    /** Starts spending, until {@link #stop} or until no coin is left. */
     void start() {
         spending = true;
         next();
     }
 
-    /** A spend of each coin that is left; none is submitted. */
+    /** Signs a spend of each remaining coin, without submitting any. */
     List<Transaction> signAll() {
         return coins.stream().map(this::payment).toList();
     }
 
-    /** A spend of one of the coins that are left. It is not submitted. */
+    /** Signs a spend of one remaining coin, without submitting it. */
     Transaction pay() {
         return payment(coins.removeLast());
     }
 
-    /** A spend of the payment's first output. It is not submitted. */
+    /** Signs a spend of the payment's first output, without submitting it. */
     Transaction payAfter(Transaction parent) {
         return payment(Utxo.createdBy(parent).getFirst());
     }
 
-    /** An attempt at the same payment, which nodes refuse because it pays no fee. */
+    /** Returns a variant of the payment that nodes reject because it pays no fee. */
     Transaction withoutFee(Transaction payment) {
         TxOutput all = new TxOutput(COIN, payment.outputs().getFirst().scriptPubkey());
         return SpendProof.sign(
@@ -101,7 +101,7 @@ final class Spender {
                 owner);
     }
 
-    /** Submits the transaction every second until it is done: nodes die and forget what is in no block. */
+    /** Resubmits the transaction every second until done, because crashed nodes lose their mempool. */
     void insist(Transaction transaction, BooleanSupplier done) {
         if (!done.getAsBoolean()) {
             submit(transaction);
@@ -113,12 +113,12 @@ final class Spender {
         spending = false;
     }
 
-    /** Everything that was ever submitted, also of what can never be final. */
+    /** Returns every submitted txid, including those that can never become final. */
     Set<Hash> txids() {
         return transactions.keySet();
     }
 
-    /** One of them. */
+    /** Returns a submitted transaction. */
     Transaction transaction(Hash txid) {
         return Optional.ofNullable(transactions.get(txid)).orElseThrow();
     }
@@ -140,7 +140,7 @@ final class Spender {
         }
     }
 
-    /** Some payments are built upon before any block, once they have had the time to become final. */
+    /** Sometimes spends a payment's output before it is in a block, once it has had time to become final. */
     private void child(Transaction parent) {
         Utxo change = Utxo.createdBy(parent).getFirst();
         if (change.value() > COIN / 8 && random.nextInt(3) == 0) {
@@ -148,7 +148,7 @@ final class Spender {
         }
     }
 
-    /** Gives it to any node that is up, as if its own. */
+    /** Submits the transaction to a random running node, and records it like the spender's own. */
     void submit(Transaction transaction) {
         transactions.put(transaction.txid(), transaction);
         List<VirtualNode> up = network.up();

@@ -47,10 +47,10 @@ public final class StandbyCosts implements NetworkObserver {
 
     private static final int DIALLED_STANDBYS = 2;
 
-    /** What a message serves. */
+    /** The purpose of a message. */
     enum Purpose {
         BLOCK,
-        /** Heartbeats, and what comes with each: attestations, notices, approval probes and height polls. */
+        /** Heartbeats and their related attestations, notices, approval probes and height polls. */
         HEARTBEATS,
         /** Pings, addresses and requests for relaying. */
         CONNECTIONS;
@@ -69,7 +69,7 @@ public final class StandbyCosts implements NetworkObserver {
         }
     }
 
-    /** What is counted. Bytes are those of the CBOR encoding, without TLS and TCP. */
+    /** The counted quantities. Bytes are those of the CBOR encoding, without TLS and TCP. */
     enum Unit {
         MESSAGES_IN,
         MESSAGES_OUT,
@@ -87,7 +87,7 @@ public final class StandbyCosts implements NetworkObserver {
     private final List<VirtualNode> voters;
     private final List<VirtualNode> standbys;
 
-    /** Of the message that a node is processing: its signature checks are charged to it. */
+    /** The purpose of the message being processed, to which signature checks are charged. */
     private Purpose current = Purpose.BLOCK;
 
     private boolean isCounting;
@@ -128,7 +128,7 @@ public final class StandbyCosts implements NetworkObserver {
                 / (ofVoters ? voters : standbys).size();
     }
 
-    /** The voters activate rule set 3. The standbys are then written to every disk: registering them is not what is measured. */
+    /** Activates rule set 3, then writes the standbys to every disk, since registration is not being measured. */
     private void register() {
         voters.forEach(node -> node.start(peers(voters)));
         if (!network.runUntil(

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Ways in which a network stops. Whenever blocks or payments have stopped, a condition of its status must say so. */
+/** Lists ways to halt a network. Whenever blocks or payments have stopped, a status condition must report it. */
 enum Stoppage {
     QUORUM_CRASHES,
     ALL_CRASH,
@@ -17,7 +17,7 @@ enum Stoppage {
     /** How long a payment that is not final, or a block that is overdue, may go unreported. */
     private static final Duration NOTICE = Duration.ofSeconds(190);
 
-    /** One of them, at a block interval that the seed chooses. */
+    /** Runs a random case at a block interval that the seed chooses. */
     static void any(Simulation simulation) {
         Rollouts.anyOf(List.of(values()), simulation.random())
                 .isReported(simulation, Rollouts.anyOf(Rollouts.INTERVALS, simulation.random()));

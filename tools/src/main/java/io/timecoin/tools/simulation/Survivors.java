@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The owner of the masternodes that survive a loss of quorum, who takes the steps of {@code timenet recover}. */
+/** Runs the steps of {@code timenet recover} on the masternodes that survive a loss of quorum. */
 final class Survivors {
     private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -32,12 +32,12 @@ final class Survivors {
         this.ids = new TreeSet<>(nodes.stream().map(VirtualNode::id).toList());
     }
 
-    /** Takes all steps, and waits for blocks of the new set. */
+    /** Runs all steps, and waits for blocks of the new voter set. */
     RecoveryPlan recover() {
         return recover(declare());
     }
 
-    /** The same for statements that are already made. */
+    /** The same, for statements that were already declared. */
     RecoveryPlan recover(RecoveryRecord record) {
         List<RecoverySignature> signatures = sign(record);
         nodes.forEach(node -> complete(node, record, signatures));
@@ -91,7 +91,7 @@ final class Survivors {
                 expect(node, new RecoveryRequest.Withdraw(), RecoveryAnswer.Withdrawn.class));
     }
 
-    /** Configures the record on a node, whether it runs or not. */
+    /** Configures the recovery record on a node, whether or not it is running. */
     static void accept(VirtualNode node, RecoveryPlan plan) {
         node.setup().configure(SyncSettings.DEFAULT.withRecoveries(List.of(plan.id())));
         node.take(new NodeEvent.RecoveriesAccepted(List.of(plan.id())));

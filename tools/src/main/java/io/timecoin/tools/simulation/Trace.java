@@ -3,9 +3,9 @@ package io.timecoin.tools.simulation;
 import io.timecoin.node.core.NodeEffect;
 import java.io.PrintStream;
 
-/** Prints what each node does, a line for an effect. */
+/** Prints a line for each effect of each node. */
 final class Trace implements NetworkObserver {
-    /** Characters of an effect; the rest of a block or certificate tells nothing more. */
+    /** Maximum characters per effect; the rest of a block or certificate is not useful. */
     private static final int LENGTH = 400;
 
     private final PrintStream out;

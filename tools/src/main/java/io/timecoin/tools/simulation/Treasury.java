@@ -21,7 +21,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The owner of one large coin of the genesis, who signs payments of any size and submits none. */
+/** Owns one large genesis coin and signs payments of any size, without submitting them. */
 final class Treasury {
     /** Inputs of the largest sweep: one more exceeds 1,000,000 bytes. */
     static final int MOST_INPUTS = 6_943;
@@ -42,12 +42,12 @@ final class Treasury {
                 .forEach(coins::add);
     }
 
-    /** Its coin in the first block of a network. */
+    /** Returns the treasury's genesis allocation. */
     static List<Genesis.Allocation> allocations() {
         return List.of(new Genesis.Allocation(address(new StubSignatures().signer(NAME)), FUNDS));
     }
 
-    /** Turns so many of its oldest coins into so many new ones. An input takes 144 bytes, an output about 54. */
+    /** Spends its oldest coins into new ones. An input takes 144 bytes, an output about 54. */
     Transaction pay(int inputs, int outputs) {
         List<Utxo> spent = Stream.generate(coins::remove).limit(inputs).toList();
         long sum = spent.stream().mapToLong(Utxo::value).sum();

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where bandwidth is limited, the messages of a node leave it one after the other, each with its size on the wire. */
+/** Models limited bandwidth: a node's messages leave in sequence, each delayed by its encoded size. */
 final class Uplinks {
     private final LinkConditions conditions;
     private final MessageCodec codec = new MessageCodec();

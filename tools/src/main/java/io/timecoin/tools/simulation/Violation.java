@@ -1,6 +1,6 @@
 package io.timecoin.tools.simulation;
 
-/** Something happened that never may, or did not happen in time. It ends the run. */
+/** Ends a run in which an invariant was broken or an expected event did not happen in time. */
 final class Violation extends AssertionError {
     private static final long serialVersionUID = 1L;
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a node's work costs. Work is always counted, and takes virtual time once a scenario has set a speed. The costs are
+ * Models a node's CPU cost. Work is always counted, and takes virtual time once a scenario sets a speed. The costs are
  * rough figures from the CPU time of real nodes in {@code bench money} and {@code bench scale}.
  */
 final class VirtualCpu {
@@ -28,7 +28,7 @@ final class VirtualCpu {
     private Duration charged = Duration.ZERO;
     private double speed = Double.POSITIVE_INFINITY;
 
-    /** @param share of one core */
+    /** Sets the speed as a share of one core. */
     void runAt(double share) {
         speed = share;
     }
@@ -42,7 +42,7 @@ final class VirtualCpu {
         return speed < 1;
     }
 
-    /** CPU time of all its processes. */
+    /** Returns the CPU time across all of the node's restarts. */
     Duration used() {
         return used;
     }

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a node has stored: it survives a crash, and nothing else does. A batch is written as a whole or not at all. */
+/** Simulates a node's store, the only state that survives a crash. Batches are written atomically. */
 final class VirtualDisk {
     private final TreeMap<Long, CertifiedBlock> blocks = new TreeMap<>();
     private Optional<Bytes> record = Optional.empty();
@@ -54,7 +54,7 @@ final class VirtualDisk {
         forgetBlocks();
     }
 
-    /** As a reset does: what the key has signed is all that stays. */
+    /** Erases everything except the signing state, like a reset. */
     void forgetBlocks() {
         blocks.clear();
         unspent.clear();
@@ -71,13 +71,13 @@ final class VirtualDisk {
                         new CommitCertificate(0, 0, hash, head.utxo().digest(), List.of())));
     }
 
-    /** The blocks below the height are gone, but for the first; the head stays. */
+    /** Prunes the blocks below the height, except the genesis block and the head. */
     void pruneBelow(long height) {
         lowest = Math.min(height, height());
         blocks.subMap(1L, lowest).clear();
     }
 
-    /** Takes the chain of another disk, without what its key has signed. */
+    /** Copies another disk's chain, without its signing state. */
     void restore(VirtualDisk other) {
         forgetBlocks();
         blocks.putAll(other.blocks);
@@ -89,17 +89,17 @@ final class VirtualDisk {
         head = other.head;
     }
 
-    /** Takes this membership for that of the head, although no block leads to it. */
+    /** Overrides the head's membership, although no block produces it. */
     void assume(Membership assumed) {
         membership = assumed;
     }
 
-    /** The lowest height above the first block from which on all blocks are there. */
+    /** Returns the lowest height above genesis from which all blocks are stored. */
     long lowest() {
         return lowest;
     }
 
-    /** Those of the head. */
+    /** Returns the head's rule set. */
     RuleSet rules() {
         return RuleSet.of(blocks.lastEntry().getValue().block().header()).orElseThrow();
     }
@@ -143,7 +143,7 @@ final class VirtualDisk {
             case Write.Rebuild(long height) -> rebuiltFor = height;
             case Write.CountMissedSlots(long count) -> missedSlots = count;
             case Write.KeepAbsences(var kept) -> absences = kept;
-            // Nothing that a node does follows from it.
+            // Stored evidence does not affect a node's behaviour.
             case Write.KeepEvidence _ -> {}
             case Write.ReplaceCertificate(CommitCertificate certificate) ->
                     blocks.computeIfPresent(
@@ -152,7 +152,7 @@ final class VirtualDisk {
         }
     }
 
-    /** Puts a block there that no running node has written, as if it had signed it. */
+    /** Appends a pregenerated block, as if the node had signed it. */
     void append(CertifiedBlock block, BlockVerdict.Valid valid) {
         blocks.put(block.height(), block);
         head = valid.after();
@@ -171,12 +171,12 @@ final class VirtualDisk {
                                 .toBytes());
     }
 
-    /** A disk that lies: the last record that it said to have synced is not there after all. */
+    /** Simulates a false sync: drops the last consensus record. */
     void loseLastRecord() {
         record = recordBefore;
     }
 
-    /** From now on it takes one more output for unspent than there is, and a rebuild does not help. */
+    /** Adds a nonexistent output to the head's accumulator, which a rebuild does not repair. */
     void damageOutputs() {
         Utxo invented = Utxo.of(new OutPoint(Hash.ZERO, 0), new TxOutput(1, Bytes.EMPTY));
         head =
@@ -202,22 +202,22 @@ final class VirtualDisk {
                 recovery);
     }
 
-    /** For which transaction an output is locked. */
+    /** Returns the lock on an output. */
     Optional<OutputLock> lock(OutPoint outpoint) {
         return payments.lock(outpoint);
     }
 
-    /** Whether the output is there to be spent. */
+    /** Returns the output if it is unspent. */
     Optional<Utxo> unspent(OutPoint outpoint) {
         return Optional.ofNullable(unspent.get(outpoint));
     }
 
-    /** The transactions of all blocks. */
+    /** Returns the txids of all blocks. */
     Set<Hash> transactions() {
         return payments.inBlocks();
     }
 
-    /** The transactions of which there is a certificate. */
+    /** Returns the txids that have a finality certificate. */
     Set<Hash> certified() {
         return payments.certificates().keySet();
     }
@@ -247,7 +247,7 @@ final class VirtualDisk {
         return record.map(VirtualDisk::read);
     }
 
-    /** The masternodes of the height above the head. */
+    /** Returns the membership for the height above the head. */
     Membership membership() {
         return membership;
     }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node image in a simulated rollout: the current core, perhaps with a fault.
+ * Represents a node image in a simulated rollout: the current core, optionally with a fault.
  *
- * @param version its tag, which its nodes report
+ * @param version the image tag, which its nodes report
  */
 record VirtualImage(String version, Build build, Optional<ProgramFault> fault) {
 
@@ -21,7 +21,7 @@ record VirtualImage(String version, Build build, Optional<ProgramFault> fault) {
         CURRENT,
         /** Commit 7bb9fdc5: it reports the last vote as the last heartbeat, and a peer's probe as a payment. */
         LATE_1_0,
-        /** Commit a6201c6: besides, it reports neither approvals nor rules. */
+        /** Commit a6201c6: in addition, it reports neither approvals nor rules. */
         EARLY_1_0
     }
 

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * The connections of a network. Like TCP they keep the order of messages and lose none while they last: what is sent
- * into a partition arrives after it, unless the connection breaks.
+ * Simulates a network's connections. Like TCP, they are ordered and lossless while they last: a message sent into a
+ * partition arrives after it heals, unless the connection breaks.
  */
 final class VirtualLinks {
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
@@ -109,7 +109,7 @@ final class VirtualLinks {
         }
     }
 
-    /** The connection between two nodes as the first one knows it. */
+    /** Returns the first node's ID for its connection to the second. */
     Optional<ConnectionId> connection(VirtualNode here, VirtualNode there) {
         return links.values().stream()
                 .filter(link -> link.here == here && link.there == there)
@@ -117,7 +117,7 @@ final class VirtualLinks {
                 .findFirst();
     }
 
-    /** One end closes: what it has sent still arrives. */
+    /** Closes one end; messages that it has already sent still arrive. */
     void close(ConnectionId connection, String reason) {
         Link link = links.remove(connection);
         if (link != null) {
@@ -140,7 +140,7 @@ final class VirtualLinks {
         }
     }
 
-    /** Ends all connections of a node whose process died. */
+    /** Closes all connections of a crashed node. */
     void cut(VirtualNode node) {
         links.values().stream()
                 .filter(link -> link.here == node)
@@ -149,7 +149,7 @@ final class VirtualLinks {
                 .forEach(id -> close(id, "the process died"));
     }
 
-    /** Breaks some connection; what was under way on it is lost. */
+    /** Breaks a random connection and drops its in-flight messages. */
     void breakOne(Random random) {
         if (links.isEmpty()) {
             return;
@@ -162,7 +162,7 @@ final class VirtualLinks {
         close(broken.id, "connection reset");
     }
 
-    /** What a partition held back goes on its way. */
+    /** Delivers the messages that a partition held back. */
     void resume() {
         for (Link link : stalled) {
             for (; link.stalled > 0; link.stalled--) {

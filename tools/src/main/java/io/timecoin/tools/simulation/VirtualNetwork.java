@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** A network of masternodes of one genesis under one clock. Equal seeds make equal networks. */
+/** Simulates a network of masternodes with one genesis and one virtual clock. It is deterministic for a seed. */
 final class VirtualNetwork {
     /** Time between two slots, unless a scenario chooses another. */
     static final Duration BLOCK_INTERVAL = Duration.ofSeconds(2);
@@ -37,10 +37,10 @@ final class VirtualNetwork {
     private int added;
 
     /**
-     * A network of so many masternodes, none of which runs, a second before the slot of the first block.
+     * Creates a network of stopped masternodes, one second before the slot of block 1.
      *
-     * @param admission who may join them
-     * @param coins in the first block
+     * @param admission the rule for joining
+     * @param coins the genesis allocations
      */
     VirtualNetwork(
             int size,
@@ -51,7 +51,7 @@ final class VirtualNetwork {
         this(size, BLOCK_INTERVAL, seed, observer, admission, coins);
     }
 
-    /** The same with so much time between two slots. */
+    /** The same, with the given block interval. */
     VirtualNetwork(
             int size,
             Duration blockInterval,
@@ -93,7 +93,7 @@ final class VirtualNetwork {
                 coins);
     }
 
-    /** One more node, with a key of its own or one that another has too. */
+    /** Adds a node, whose key may be shared with another node. */
     VirtualNode add(Signer signer) {
         int number = added++;
         PeerAddress address = new PeerAddress("node-" + number, FIRST_PORT + number);
@@ -102,7 +102,7 @@ final class VirtualNetwork {
         return node;
     }
 
-    /** One node less: its process ends, and nobody expects it back. */
+    /** Stops a node and removes it permanently. */
     void remove(VirtualNode node) {
         node.crash();
         nodes.remove(node);
@@ -116,7 +116,7 @@ final class VirtualNetwork {
         return Duration.ofSeconds(genesis.blockIntervalSeconds());
     }
 
-    /** The masternodes of the height above the highest head. */
+    /** Returns the voters of the height above the highest head. */
     MemberSet members() {
         return highest().disk().membership().set();
     }
@@ -175,7 +175,7 @@ final class VirtualNetwork {
         node.start(nodes.stream().filter(other -> other != node).map(VirtualNode::asPeer).toList());
     }
 
-    /** Starts every node that does not run. */
+    /** Starts every stopped node. */
     void startAll() {
         down().forEach(this::start);
     }
@@ -200,12 +200,12 @@ final class VirtualNetwork {
         time.run(duration);
     }
 
-    /** Nothing passes between these nodes and the others; what is sent waits. */
+    /** Partitions these nodes from the others; messages are held until the partition heals. */
     void separate(Set<VirtualNode> island) {
         conditions.separate(List.of(island));
     }
 
-    /** Everybody reaches everybody again. */
+    /** Removes the partition. */
     void heal() {
         conditions.separate(List.of());
         links.resume();
@@ -223,7 +223,7 @@ final class VirtualNetwork {
         return highest().height();
     }
 
-    /** Whether nothing ails it but liars, fewer than a third, and each key has one process: then it goes on. */
+    /** Whether progress is required: each key has one process, and the only faults are under a third of liars. */
     boolean isWell() {
         long liars = nodes.stream().filter(VirtualNode::isByzantine).count();
         return everyMemberHasOneProcess()
@@ -240,14 +240,14 @@ final class VirtualNetwork {
                         .allMatch(member -> keys.contains(member.publicKey()));
     }
 
-    /** The node that has committed the least. */
+    /** Returns the node with the lowest height. */
     VirtualNode lowest() {
         return nodes.stream()
                 .reduce((one, other) -> other.height() < one.height() ? other : one)
                 .orElseThrow();
     }
 
-    /** The node that has committed the most. */
+    /** Returns the node with the highest height. */
     VirtualNode highest() {
         return nodes.stream()
                 .reduce((one, other) -> other.height() > one.height() ? other : one)

@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** One node: its core while its process runs, its disk always, and what is wrong with it. */
+/** Simulates a node: the real core while its process runs, a persistent disk, and any injected faults. */
 final class VirtualNode {
     private record PlannedCrash(long afterWrites, CrashMoment moment) {}
 
@@ -110,17 +110,17 @@ final class VirtualNode {
         return core.isPresent();
     }
 
-    /** Counts the starts of its process: what belonged to an earlier one is without effect. */
+    /** Returns a counter of starts and crashes, which invalidates the actions of earlier processes. */
     int life() {
         return life;
     }
 
-    /** Batches written by all its processes. */
+    /** Returns the number of batches written across all restarts. */
     long writes() {
         return writes;
     }
 
-    /** What the clock of its machine shows. */
+    /** Returns the node's local time, including its skew. */
     Instant clock() {
         return network.now().plus(clockSkew);
     }
@@ -133,12 +133,12 @@ final class VirtualNode {
         return core.orElseThrow().block(height);
     }
 
-    /** Its clock is wrong by so much. */
+    /** Sets the node's clock offset. */
     void skewClock(Duration skew) {
         clockSkew = skew;
     }
 
-    /** A synced write takes so long, and the node does nothing else meanwhile. */
+    /** Sets the latency of a synced write, during which the node does nothing else. */
     void slowDisk(Duration delay) {
         diskDelay = delay;
     }
@@ -147,7 +147,7 @@ final class VirtualNode {
         return cpu;
     }
 
-    /** An estimate of what its running process holds. */
+    /** Estimates the heap usage of the running process. */
     long heapBytes() {
         return HeapEstimate.bytesOf(core.orElseThrow());
     }
@@ -156,7 +156,7 @@ final class VirtualNode {
         return setup;
     }
 
-    /** It is reached at this address alone; its platform tells it so. */
+    /** Changes the node's only address and notifies it, as its platform would. */
     void moveTo(PeerAddress next) {
         address = next;
         take(
@@ -165,28 +165,28 @@ final class VirtualNode {
                                 List.of(new ConfiguredPeer(Optional.of(id()), next, "")))));
     }
 
-    /** Its owner adds the masternode to the list of endorsements, which needs no restart. */
+    /** Adds a masternode to this node's endorsements, which needs no restart. */
     void endorse(VirtualNode masternode) {
         setup.endorse(masternode.id());
         take(new NodeEvent.Endorsed(setup.endorsed()));
     }
 
-    /** Its entry in the peer list of another node. */
+    /** Returns this node's entry for another node's peer list. */
     ConfiguredPeer asPeer() {
         return new ConfiguredPeer(Optional.of(id()), address, address.host());
     }
 
-    /** Nobody expects it to go with the others. */
+    /** Exempts the node from the expectation that it keeps up with the others. */
     void standApart() {
         apart = true;
     }
 
-    /** Its disk says of records that they are synced when they are not: a crash loses the last one. */
+    /** Makes the disk acknowledge unsynced writes, so that a crash loses the last consensus record. */
     void distrustDisk() {
         diskLies = true;
     }
 
-    /** Its owner lies from now on. */
+    /** Makes the node Byzantine. */
     void corrupt(ByzantineMember liar) {
         lies.add(liar::insteadOf);
     }
@@ -199,12 +199,12 @@ final class VirtualNode {
         return !lies.isEmpty();
     }
 
-    /** Its process will die at this moment of the write after so many others. */
+    /** Schedules a crash at this point of the write that follows {@code afterWrites} more writes. */
     void crashAt(long afterWrites, CrashMoment moment) {
         plannedCrash = Optional.of(new PlannedCrash(writes + afterWrites, moment));
     }
 
-    /** Whether its process runs and nothing slows it down or misleads it. */
+    /** Whether the process is running without injected slowness, skew, exemption or a planned crash. */
     boolean isWell() {
         return isUp()
                 && !apart
@@ -214,28 +214,28 @@ final class VirtualNode {
                 && clockSkew.isZero();
     }
 
-    /** Its owner tells it to stop, and has time. */
+    /** Requests a graceful shutdown with a long grace period. */
     void tellToStop(Consumer<StopReason> stopped) {
         whenStopped = stopped;
         take(new NodeEvent.ToldToStop(STOP_GRACE));
     }
 
-    /** Its program has this mistake. */
+    /** Injects a software defect. */
     void plant(ProgramFault mistake) {
         defect = Optional.of(mistake);
     }
 
-    /** Another program takes the place of its own, with this mistake or none. */
+    /** Replaces the node's software with a build that has this defect, or none. */
     void runProgram(Optional<ProgramFault> mistake) {
         defect = mistake;
     }
 
-    /** It will not die as planned. */
+    /** Cancels a planned crash. */
     void spare() {
         plannedCrash = Optional.empty();
     }
 
-    /** Everything stored is gone, but for the key. */
+    /** Erases everything stored, except the key. */
     void loseDisk() {
         disk = new VirtualDisk(genesis);
     }
@@ -250,7 +250,7 @@ final class VirtualNode {
         take(new NodeEvent.Peers(new PeerEvent.PeersConfigured(peers)));
     }
 
-    /** The process dies; its timers and what it was about to write go with it. */
+    /** Crashes the process, discarding its timers and pending writes. */
     void crash() {
         life++;
         if (diskLies) {
@@ -264,7 +264,7 @@ final class VirtualNode {
         network.links().cut(this);
     }
 
-    /** Its owner asks for a step of a recovery; its disk must not be slow. */
+    /** Requests a recovery step and returns the answer; the disk must not be slow. */
     RecoveryAnswer ask(RecoveryRequest request) {
         answer = Optional.empty();
         take(new NodeEvent.RecoveryRequested(0, request));
@@ -294,7 +294,7 @@ final class VirtualNode {
         return (tookTimer ? dueTimers : inbox).remove();
     }
 
-    /** The effects follow when the CPU and the disk are done; the inbox waits meanwhile. */
+    /** Performs the effects after the CPU and disk delays; the inbox waits meanwhile. */
     private void perform(List<NodeEffect> effects) {
         boolean stores = !NodeEffect.writes(effects).isEmpty();
         Runnable done = stores ? () -> write(effects) : () -> effects.forEach(this::perform);
@@ -350,7 +350,7 @@ final class VirtualNode {
         }
     }
 
-    /** The process ends when all effects of this moment have been performed. */
+    /** Ends the process after all effects of the current instant have been performed. */
     private void stop(StopReason reason) {
         int stopping = life;
         network.after(

@@ -29,15 +29,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The real rollout core as the operator of a simulated network. It reads each node through the JSON of {@code GET /status},
- * and every field of its spec that a scenario does not set has its default.
+ * Runs the real rollout core as the operator of a simulated network. It reads each node through the JSON of {@code GET
+ * /status}; spec fields that a scenario does not set have their defaults.
  */
 final class VirtualOperator {
 
     private static final JsonMapper JSON =
             JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
-    /** A reconcile that is asked for at once still takes this long. */
+    /** The delay of an immediate requeue. */
     private static final Duration RECONCILE = Duration.ofMillis(100);
 
     private final VirtualNetwork network;
@@ -51,12 +51,12 @@ final class VirtualOperator {
     private boolean isStopped;
     private TimeNetworkStatus status = TimeNetworkStatus.builder().build();
 
-    /** The operator of a network of which no node runs yet. */
+    /** Creates the operator of a network whose nodes have not started. */
     VirtualOperator(VirtualNetwork network) {
         this(network, network.nodes());
     }
 
-    /** The operator of these nodes only. Like a platform, it has each of them endorse the others. */
+    /** Creates an operator for these nodes only. Like a platform, it has them endorse each other. */
     VirtualOperator(VirtualNetwork network, List<VirtualNode> own) {
         this.network = network;
         for (VirtualNode node : own) {
@@ -80,7 +80,7 @@ final class VirtualOperator {
         return this;
     }
 
-    /** The chain is open, and this registrar pays for the masternodes that join and leave. */
+    /** Opens the chain's admission, with this registrar paying for membership changes. */
     VirtualOperator scalingWith(SimulatedRegistrar paying) {
         registrar = Optional.of(paying);
         spec.withObject("/chain").put("admission", "Free");
@@ -104,7 +104,7 @@ final class VirtualOperator {
         resource.setSpec(JSON.convertValue(spec, TimeNetworkSpec.class));
     }
 
-    /** Ends the reconciles. The nodes keep running. */
+    /** Stops reconciling. The nodes keep running. */
     void stop() {
         isStopped = true;
     }
@@ -190,7 +190,7 @@ final class VirtualOperator {
         }
     }
 
-    /** The core repeats these actions until the chain has followed, and so does the registrar. */
+    /** Submits a change only once: the core repeats the action, but the registrar already retries. */
     private void submitOnce(Action action, Consumer<SimulatedRegistrar> change) {
         if (submitted.add(action)) {
             change.accept(

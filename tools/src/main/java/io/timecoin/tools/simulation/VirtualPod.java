@@ -10,7 +10,7 @@ import io.timecoin.operator.rollout.network.Masternode;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A simulated node as a platform runs it: assigned a revision, replaced, and asked for its status. */
+/** Manages a simulated node as a platform does: assigns a revision, replaces its process and polls its status. */
 final class VirtualPod {
 
     /** The pool of all masternodes: the genesis names them node-0, node-1 and so on. */
@@ -47,13 +47,13 @@ final class VirtualPod {
         return node;
     }
 
-    /** Stops the process for good. */
+    /** Stops the process permanently. */
     void remove() {
         assigned = Optional.empty();
         node.crash();
     }
 
-    /** Replaces the process; unless {@code atOnce}, the old one first waits until the quorum can lose it. */
+    /** Replaces the process; unless {@code atOnce}, the old one first waits until the quorum can tolerate losing it. */
     void assign(String revision, VirtualImage image, boolean atOnce) {
         boolean isNew = assigned.filter(old -> old.revision().equals(revision)).isEmpty();
         assigned = Optional.of(new Template(revision, image));

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The program and the settings of a simulated node. A change takes effect at its next start. */
+/** Holds the software version and settings of a simulated node. A change takes effect at its next start. */
 final class VirtualSetup {
     private static final PeerSettings TEST_NETWORK =
             PeerSettings.defaults()
@@ -64,7 +64,7 @@ final class VirtualSetup {
         peers = settings;
     }
 
-    /** The longest backoff with its jitter of a quarter, on the side that waits to be dialled. */
+    /** Returns the maximum backoff plus 25 % jitter, for the side that waits to be dialled. */
     Duration longestDialWait() {
         return peers.backoff().max().multipliedBy(5).dividedBy(4).plus(peers.directionGrace());
     }

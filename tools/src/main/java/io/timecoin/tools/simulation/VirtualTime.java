@@ -9,12 +9,12 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /**
- * A clock that moves from one planned action to the next; actions of one moment run in the order of planning.
+ * Provides a virtual clock that jumps from one scheduled action to the next; ties run in scheduling order.
  *
- * <p>It is also the scheduler: timed as it comes, or asynchronous after {@link #disorder}.
+ * <p>It is also the scheduler: in time order by default, or asynchronous after {@link #disorder}.
  */
 final class VirtualTime {
-    /** @param nanos since the start, which compare faster than the time itself */
+    /** A scheduled action. Nanoseconds since the start compare faster than instants. */
     private record Planned(long nanos, long number, Runnable action)
             implements Comparable<Planned> {
         @Override
@@ -40,7 +40,7 @@ final class VirtualTime {
         return now;
     }
 
-    /** Begins so much earlier; for use before any node has started. */
+    /** Moves the start time back. Call this before any node has started. */
     void setBack(Duration time) {
         now = now.minus(time);
     }
@@ -49,12 +49,12 @@ final class VirtualTime {
         plan.add(new Planned(nanos + delay.toNanos(), planned++, action));
     }
 
-    /** From now on any of so many earliest actions may be the next one, and those that it overtakes are late. */
+    /** Picks each next action at random among this many of the earliest; overtaken actions run late. */
     void disorder(int actions) {
         choices = actions;
     }
 
-    /** Everything happens when its time comes, again. */
+    /** Restores time-ordered scheduling. */
     void order() {
         choices = 1;
     }

@@ -6,9 +6,9 @@ import io.timecoin.node.chain.UtxoChange;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Adds many outputs up on all cores: an output takes some 5 µs, and the order does not matter. */
+/** Sums UTXOs into an accumulator in parallel: each takes about 5 µs, and their order does not matter. */
 final class Accumulation {
-    /** Outputs that one core takes at once. */
+    /** Outputs per parallel task. */
     private static final int SHARE = 500;
 
     private Accumulation() {}

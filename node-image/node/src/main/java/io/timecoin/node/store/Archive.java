@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A directory of {@link Backup}s, each named by its time, such as {@code 2026-11-01T030000Z}, and ordered by its height. */
+/** Manages a directory of {@link Backup}s, named by time ({@code 2026-11-01T030000Z}) and ordered by height. */
 public record Archive(Path directory) {
     private static final Logger LOG = LoggerFactory.getLogger("store");
 
@@ -23,17 +23,17 @@ public record Archive(Path directory) {
 
     private static final Pattern NAME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d{6}Z");
 
-    /** Where a backup is while it is written or deleted: what has a time for its name is whole. */
+    /** Holds a backup while it is written or deleted, so that every timestamped directory is complete. */
     private static final String UNFINISHED = "unfinished";
 
-    /** The subdirectory for backups with blocks that a rewind has dropped. A restore never chooses one of them by itself. */
+    /** Subdirectory for backups with blocks that a rewind dropped. A restore never selects one automatically. */
     private static final String DROPPED = "dropped";
 
     /**
-     * Makes a backup of a data directory. Only then does it move those of a dropped branch apart, and delete the oldest.
+     * Backs up a data directory, then moves backups of a dropped branch aside and deletes the oldest ones.
      *
-     * @param keep how many stay, the new one included
-     * @return the new one
+     * @param keep how many backups to retain, including the new one
+     * @return the directory of the new backup
      */
     public Path add(Path data, StoreIdentity identity, Instant now, int keep) {
         try (DirectoryLock _ = DirectoryLock.take(directory)) {
@@ -60,7 +60,7 @@ public record Archive(Path directory) {
         }
     }
 
-    /** A clock that was set back may repeat a name. */
+    /** Returns an unused name; a clock that was set back may repeat one. */
     private String freeName(Instant now) {
         return Stream.iterate(now, time -> time.plusSeconds(1))
                 .map(TIME::format)
@@ -79,7 +79,7 @@ public record Archive(Path directory) {
                 dropped);
     }
 
-    /** Makes room for new backups. Only a backup whose blocks are all in a newer one is deleted. */
+    /** Frees space for new backups. Deletes a backup only if a newer one contains all its blocks. */
     private void thinOut(List<ArchivedBackup> dropped, int room) throws IOException {
         for (int index = dropped.size() - 1; index >= room; index--) {
             ArchivedBackup backup = dropped.get(index);
@@ -94,7 +94,7 @@ public record Archive(Path directory) {
         StoreFiles.deleteTree(Files.move(backup.directory(), directory.resolve(UNFINISHED)));
     }
 
-    /** The backups of a chain, newest first. One that cannot be read is left alone, so that it stops no new one. */
+    /** Lists a chain's backups, newest first. Skips unreadable ones, so that they cannot block a new backup. */
     private static List<ArchivedBackup> readable(Path directory, Hash genesis) {
         List<ArchivedBackup> backups = new ArrayList<>();
         for (Path entry : named(directory)) {
@@ -107,7 +107,7 @@ public record Archive(Path directory) {
         return newestFirst(backups.stream(), genesis);
     }
 
-    /** Deletes the chain in the data directory of an archive's mirror; its key stays. */
+    /** Deletes the chain in the data directory of an archive's mirror node, and keeps its key. */
     public static void discardMirror(Path data) {
         try (DirectoryLock _ = DirectoryLock.take(data)) {
             StoreFiles.discard(data);
@@ -115,9 +115,9 @@ public record Archive(Path directory) {
     }
 
     /**
-     * The backup that a directory stands for: itself, or the newest of a chain in it or in the archives that it holds.
+     * Returns the directory if it is a backup, or else the chain's newest backup in it or its nested archives.
      *
-     * @throws StoreRefused if there is none, one is damaged, or two conflict: an older one is never taken unasked
+     * @throws StoreRefused if there is none, one is damaged, or two conflict; it never falls back to an older one
      */
     public static Path backupIn(Path directory, Hash genesis) {
         if (StoreFiles.exists(directory)) {
@@ -169,7 +169,7 @@ public record Archive(Path directory) {
                 .toList();
     }
 
-    /** None of a file, nor of what is closed to this user, such as a volume's {@code lost+found}. */
+    /** Lists a directory; empty for a file or an unreadable directory, such as a volume's {@code lost+found}. */
     private static List<Path> entries(Path directory) {
         if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
             return List.of();

@@ -6,15 +6,15 @@ import io.timecoin.node.crypto.Hash;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** A backup in an {@link Archive}, and the newest block in it. */
+/** Describes a backup in an {@link Archive} by its genesis and its newest block. */
 record ArchivedBackup(Path directory, Hash genesis, long height, Hash head) {
-    /** By height, because a name holds the time of a clock that may have been wrong. */
+    /** Orders by height, because the timestamp in a name may come from a wrong clock. */
     static final Comparator<ArchivedBackup> NEWEST_FIRST =
             Comparator.comparingLong(ArchivedBackup::height)
                     .thenComparing(backup -> backup.directory().getFileName())
                     .reversed();
 
-    /** @throws StoreRefused if it is damaged */
+    /** Reads a backup's genesis and head; throws {@link StoreRefused} if it is damaged. */
     static ArchivedBackup read(Path directory) {
         try (Database database = StoreFiles.openToRead(directory)) {
             ChainState head =

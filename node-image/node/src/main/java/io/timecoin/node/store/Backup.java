@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Copies of a chain. What a key has signed is never in one: put back later it would be out of date, and the key could
- * sign twice. A node that starts from a copy waits and abstains as one does that has lost its disk (consensus.md,
- * Blocks), or keeps what its own data tell.
+ * Creates and restores backups of a chain. A backup never contains the key's signing state, which would be stale after
+ * a restore and could cause double-signing. A restored node keeps its own signing state, or else waits and abstains
+ * like a node that lost its disk (consensus.md, Blocks).
  */
 public final class Backup {
     private Backup() {}
 
     /**
-     * Copies the data to a directory of its own, also while the node runs, and reads the copy through.
+     * Copies the store to another directory and verifies the copy. The node may be running.
      *
-     * @param target a directory without a backup in it
-     * @return how many heights the copy has
+     * @param target a directory that holds no backup
+     * @return the number of heights in the copy
      */
     public static long create(Path directory, Path target, StoreIdentity identity) {
         try (DirectoryLock _ = DirectoryLock.take(target);
@@ -39,12 +39,12 @@ public final class Backup {
     }
 
     /**
-     * Makes a copy the data of a stopped node, which may have another key. Data that are there are set aside, and what
-     * the key has signed is taken over from them.
+     * Restores a backup into the data directory of a stopped node, which may have a different key. An existing store is
+     * moved aside, and its signing state is carried over.
      *
-     * @param proof what makes the copy believable
-     * @param forgetVotes goes on even if that cannot be read
-     * @return where the old data are, if there were any
+     * @param proof verifies that the backup is of the network's chain
+     * @param forgetVotes continue even if the signing state is unreadable
+     * @return the new location of the old store, if there was one
      */
     public static Optional<Path> restore(
             Path backup,
@@ -62,7 +62,7 @@ public final class Backup {
             Path unfinished = StoreFiles.unfinished(directory);
             source.copyTo(unfinished, Column.CONSENSUS);
             try (Database copy = Database.open(unfinished)) {
-                // Or the locks in the copy's journal would hide those of this key.
+                // Otherwise the locks in the copy's journal would hide this key's locks.
                 JournalWrites.empty(directory, copy);
                 StoreFiles.handOver(copy, identity.key(), promises);
             }
@@ -75,10 +75,10 @@ public final class Backup {
     }
 
     /**
-     * Declares that the key has signed and approved nothing beyond these data, so that it signs at once. Where all masternodes
-     * begin with a backup, each would else wait for the blocks of the others (backups.md, Rewind a chain).
+     * Declares that the key has signed and approved nothing beyond this store, so that it signs immediately. Otherwise
+     * masternodes that all start from a backup would wait for each other's blocks (backups.md, Rewind a chain).
      *
-     * @return the height from which the chain goes on
+     * @return the height from which the chain continues
      */
     public static long rewind(Path directory, StoreIdentity identity) {
         try (ChainStore store = ChainStore.open(directory, identity)) {

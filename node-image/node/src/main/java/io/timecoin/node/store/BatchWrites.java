@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a tick, or the start with a snapshot, writes to the store, as one atomic write. */
+/** Builds the atomic write batch for one event loop tick, or for a restore from a snapshot. */
 final class BatchWrites {
     private final Database database;
     private final RowWrites writes;
@@ -36,9 +36,9 @@ final class BatchWrites {
     private Optional<IndexBacklog.Entry> unindexed = Optional.empty();
 
     /**
-     * Nothing is written yet.
+     * Starts an empty batch.
      *
-     * @param store as it is before the write
+     * @param store the store before the write
      */
     BatchWrites(Path directory, Database database, RowWrites writes, ChainStore store, int format) {
         this.database = database;
@@ -49,7 +49,7 @@ final class BatchWrites {
         this.index = TransactionIndex.of(format, directory, database.rows());
     }
 
-    /** Returns the block whose index is left to the {@link IndexBacklog}. */
+    /** Adds the writes, and returns the block whose indexing is deferred to the {@link IndexBacklog}. */
     Optional<IndexBacklog.Entry> put(List<Write> batch) {
         batch.forEach(this::put);
         if (!hasJournal || unindexed.filter(IndexBacklog.Entry::isLarge).isEmpty()) {
@@ -78,7 +78,7 @@ final class BatchWrites {
         return unindexed;
     }
 
-    /** None if pruning has gone on since they were asked for: they would leave a gap. */
+    /** Returns the backfilled blocks, or none if pruning since their request would leave a gap. */
     private List<CertifiedBlock> adjoiningOld() {
         return old.isEmpty() || old.getFirst().height() >= store.lowest() - 1 ? old : List.of();
     }
@@ -117,7 +117,7 @@ final class BatchWrites {
                     writes.put(Column.META, ChainStore.MISSED_SLOTS, StoreCodec.key(count));
             case Write.KeepAbsences(var absences) ->
                     writes.put(Column.META, ChainStore.ABSENCES, StoreCodec.ofAbsences(absences));
-            // Of these the last one counts, or all together.
+            // Deferred: only the last of these applies, or all are written together.
             case Write.KeepRecord(Bytes image) -> record = Optional.of(image);
             case Write.KeepOld kept -> old.add(kept.block());
             case Write.Rebuild rebuild -> rebuildFor = Optional.of(rebuild.height());
@@ -177,7 +177,7 @@ final class BatchWrites {
         effects.finish();
     }
 
-    /** What it does to the outputs has been done. The certificate that is there may have more signatures. */
+    /** Stores a backfilled block without UTXO changes. An existing, possibly fuller, certificate is kept. */
     private void putOld(CertifiedBlock block) {
         Bytes key = StoreCodec.key(block.height());
         writes.put(Column.BLOCKS, key, Bincode.encode(block.block()));
@@ -190,7 +190,7 @@ final class BatchWrites {
         }
     }
 
-    /** One proof of each kind convicts a masternode: more would only let it fill the disk. */
+    /** Keeps one piece of evidence per masternode and kind; more would let an offender fill the disk. */
     private void put(Evidence evidence) {
         Bytes kind = Bytes.utf8(evidence.kind().name());
         writes.put(Column.EVIDENCE, evidence.signer().bytes().concat(kind), evidence.toBytes());
@@ -203,7 +203,7 @@ final class BatchWrites {
                 StoreCodec.ofCertificate(certificate));
     }
 
-    /** Makes the store begin at a block: the outputs after it are there. */
+    /** Starts the store at a snapshot's block. The UTXO set after that block must already be written. */
     void begin(CertifiedBlock first, SnapshotProof.Proven proven, UtxoAccumulator outputs) {
         Block block = proven.block().block();
         for (CertifiedBlock kept : List.of(first, proven.block())) {

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds blocks by their hash, also those that were pruned. A version of the node before this index may have added
- * blocks without it: they are added when the data are opened.
+ * Indexes block heights by hash, including pruned blocks. Blocks that an older node version stored without this index
+ * are added when the store is opened.
  */
 final class BlockHashes {
-    /** The lowest height and the highest of which the blocks are in the index. */
+    /** Key of the range of heights that are indexed. */
     private static final Bytes HASHED = Bytes.utf8("hashed");
 
-    /** Blocks in work at once, with certificates of some kilobytes at most. */
+    /** Blocks per batch; a certificate takes a few kilobytes at most. */
     private static final int PAGE = 1_000;
 
     private final Database database;
@@ -31,12 +31,12 @@ final class BlockHashes {
         writes.put(Column.HASHES, hash, height);
     }
 
-    /** Notes that all blocks of a store are in the index. */
+    /** Records that all blocks of the store are indexed. */
     static void putRange(RowWrites writes, long begins, long head) {
         writes.put(Column.META, HASHED, range(begins, head));
     }
 
-    /** Lets the next {@link #complete} make the index anew. */
+    /** Forces the next {@link #complete} to rebuild the index. */
     static void forget(RowWrites writes) {
         writes.delete(Column.META, HASHED);
     }
@@ -49,7 +49,7 @@ final class BlockHashes {
         return database.rows().get(Column.HASHES, block.bytes()).map(StoreCodec::toHeight);
     }
 
-    /** Adds what is missing: all at first, about a second for 100,000 blocks. */
+    /** Indexes the missing blocks. The first run indexes all of them, in about a second per 100,000. */
     void complete(long begins, long head) {
         Optional<Bytes> hashed = database.rows().get(Column.META, HASHED);
         if (hashed.equals(Optional.of(range(begins, head)))) {

@@ -18,17 +18,17 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The binary form of finality certificates that are stored together. A masternode approves many payments with one signature,
- * so a page holds each signature once, with the Merkle tree under it: a payment of the page is one byte there, and only the
- * branches without one take a hash.
+ * Encodes and decodes a page of finality certificates. A masternode approves many payments with one signature, so a
+ * page stores each signature once with its Merkle tree: a payment in the page takes one byte of the tree, and only
+ * branches without such a payment take a hash.
  *
- * <p>The signatures must have been verified: approvals with one signature are taken to be of one tree.
+ * <p>The signatures must already be verified: approvals that share a signature are assumed to share a tree.
  */
 final class CertificatePage {
-    /** Certificates in a page. With 100 masternodes, they take up to 8 MB of heap and 10 ms to read. */
+    /** Certificates per page. With 100 masternodes, a page takes up to 8 MB of heap and 10 ms to read. */
     static final int CAPACITY = 128;
 
-    /** A node of a tree is one of these two, or else the position of a payment in the page. */
+    /** A tree node is one of these two tags, or else the position of a payment in the page. */
     private static final int FORK = 254;
 
     private static final int OTHER_BRANCH = 255;
@@ -37,16 +37,16 @@ final class CertificatePage {
 
     /** A payment of the page, and its path to the root of a tree. */
     private record Leaf(int position, List<MerklePath.Step> steps) {
-        /** @param depth 0 for the step that leads to the root */
+        /** Returns the step at a depth; depth 0 leads to the root. */
         MerklePath.Step step(int depth) {
             return steps.get(steps.size() - 1 - depth);
         }
     }
 
-    /** A part of a tree that was read, with the paths that lead up to it. */
+    /** A decoded subtree, with the paths from its leaves up to it. */
     private record Branch(Hash hash, List<Leaf> leaves) {}
 
-    /** @param certificates up to {@link #CAPACITY} */
+    /** Encodes up to {@link #CAPACITY} certificates. */
     static Bytes encode(List<FinalityCertificate> certificates) {
         Map<PublicKey, Map<Signature, List<Leaf>>> voters = new TreeMap<>();
         for (int position = 0; position < certificates.size(); position++) {
@@ -88,7 +88,7 @@ final class CertificatePage {
         }
     }
 
-    /** The payments of a page, without the work of {@link #decode}. */
+    /** Returns a page's txids without the cost of {@link #decode}. */
     static List<Hash> txids(Bytes image) {
         return txids(new BincodeReader(image));
     }
@@ -98,9 +98,9 @@ final class CertificatePage {
     }
 
     /**
-     * The certificates in their order, the approvals of each sorted by voter.
+     * Decodes the certificates in order, each with its approvals sorted by voter.
      *
-     * @throws IllegalArgumentException if it is no page
+     * @throws IllegalArgumentException if the page is malformed
      */
     static List<FinalityCertificate> decode(Bytes image) {
         BincodeReader in = new BincodeReader(image);

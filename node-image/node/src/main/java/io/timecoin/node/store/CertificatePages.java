@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The stored {@link CertificatePage}s. One thread adds pages, and any may read. */
+/** Stores and looks up {@link CertificatePage}s. One thread adds pages; any thread may read. */
 final class CertificatePages {
     private final Path directory;
     private final RowReads rows;
     private long lastNumber;
 
-    /** Certificates are mostly asked for in the order in which they were made. */
+    /** A one-page cache: certificates are mostly requested in the order of their creation. */
     private volatile Optional<Page> lastRead = Optional.empty();
 
     private record Page(long number, List<FinalityCertificate> certificates) {}
@@ -26,7 +26,7 @@ final class CertificatePages {
     /**
      * Adds a page and returns its number.
      *
-     * @param height of the block that is awaited
+     * @param height the height of the next block
      */
     long add(RowWrites writes, long height, List<FinalityCertificate> certificates) {
         lastNumber = RowNumbers.after(lastNumber, height);
@@ -38,7 +38,7 @@ final class CertificatePages {
         writes.put(Column.APPROVALS, StoreCodec.key(number), CertificatePage.encode(certificates));
     }
 
-    /** Nothing if the page was pruned. */
+    /** Finds a certificate in a page; empty if the page was pruned. */
     Optional<FinalityCertificate> find(long number, Hash txid) {
         Optional<Page> page =
                 lastRead.filter(known -> known.number() == number).or(() -> read(number));

@@ -7,9 +7,9 @@ import io.timecoin.node.chain.UtxoAccumulator;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Checks that what a store holds belongs together, and throws {@link StoreRefused} otherwise. */
+/** Checks that a store's contents are consistent, and throws {@link StoreRefused} if they are not. */
 record ChainCheck(Path directory, ChainStore store) {
-    /** Compares the hashes and links of all blocks, and the outputs with the head; returns how many heights there are. */
+    /** Checks all block hashes and links, and the UTXO set against the head; returns the number of heights. */
     long all() {
         Optional<ChainState> head = store.head();
         long height = head.map(ChainState::height).orElse(-1L);
@@ -48,7 +48,7 @@ record ChainCheck(Path directory, ChainStore store) {
         }
     }
 
-    /** Compares the head with its block and certificate. */
+    /** Checks the head against its block and certificate. */
     void head() {
         Optional<ChainState> head = store.head();
         if (head.isEmpty()) {

@@ -23,16 +23,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Everything that a node keeps: blocks, certificates, UTXO set, locks and consensus record. One thread writes, {@link Housekeeping}
- * works beside it, and any may read.
+ * Persists a node's blocks, certificates, UTXO set, locks and consensus record. One thread writes, {@link Housekeeping}
+ * runs in the background, and any thread may read.
  *
- * <p>Every method throws {@link StoreRefused} when the data cannot be used any more; the process is to stop then.
+ * <p>Every method throws {@link StoreRefused} if the store is unusable; the process must then stop.
  */
 public final class ChainStore implements BlockSource, AutoCloseable {
-    /** Up to which height the columns are complete that follow from the blocks. */
+    /** Key of the height up to which the columns derived from blocks are complete. */
     static final Bytes INDEXED = Bytes.utf8("indexed");
 
-    /** The masternodes after the head; nothing where they are those of the genesis. */
+    /** Key of the membership after the head; absent while it is the genesis membership. */
     static final Bytes MEMBERSHIP = Bytes.utf8("membership");
 
     static final Bytes BEGINS = Bytes.utf8("begins");
@@ -50,10 +50,10 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     private final IndexBacklog backlog;
     private final LedgerStore money;
 
-    /** Held by whoever adds, deletes or migrates blocks below the head. */
+    /** Lock held while adding, deleting or migrating blocks below the head. */
     private final Object oldBlocks = new Object();
 
-    /** Lets others use the directory. */
+    /** Releases the directory lock. */
     private final Runnable release;
 
     private ChainStore(Path directory, Database database, Formats formats, Runnable release) {
@@ -71,10 +71,10 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /**
-     * Opens the store of a data directory, or makes it where there is none, and checks that it is whole and belongs to
-     * this network and this key.
+     * Opens or creates the store in a data directory, and checks that it is intact and belongs to this network and this
+     * key.
      *
-     * @throws StoreRefused with one line that says what is wrong and what to do
+     * @throws StoreRefused with a one-line message that gives the problem and the remedy
      */
     public static ChainStore open(Path directory, StoreIdentity identity) {
         return open(directory, identity, Formats.KNOWN);
@@ -110,16 +110,16 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return this;
     }
 
-    /** What is in a database that the caller opened and closes. */
+    /** Wraps a database that the caller opens and closes. */
     static ChainStore in(Path directory, Database database) {
         return new ChainStore(directory, database, Formats.KNOWN, () -> {});
     }
 
     /**
-     * Sets the data aside and makes a new store, which only takes over what the key has signed. Nothing is deleted.
+     * Moves the store aside and creates a new one that inherits only the signing state. Nothing is deleted.
      *
-     * @param forgetVotes goes on even if that cannot be read
-     * @return where the old data are
+     * @param forgetVotes continue even if the signing state is unreadable
+     * @return the new location of the old store
      */
     public static Path reset(Path directory, StoreIdentity identity, boolean forgetVotes) {
         try (DirectoryLock _ = DirectoryLock.take(directory)) {
@@ -132,12 +132,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         }
     }
 
-    /** The state to go on from. */
+    /** Loads the state from which the node resumes. */
     public StoredState load() {
         return new StoredState(head(), membership(), consensusRecord());
     }
 
-    /** Writes all of the batch or nothing; it is on the disk when this returns. */
+    /** Writes the batch atomically and syncs it to disk before returning. */
     public void write(List<Write> batch) {
         if (BatchWrites.last(batch, Write.KeepOld.class).isEmpty()) {
             writer.write(this, batch);
@@ -160,7 +160,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return writer.format();
     }
 
-    /** Starts to move what was written from memory to files. */
+    /** Starts a background flush of the memtables. */
     public void releaseMemory() {
         database.startFlush();
     }
@@ -174,7 +174,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 .map(block -> new CertifiedBlock(block, existingCertificate(height)));
     }
 
-    /** The height of a block by its hash, also if the block was pruned. */
+    /** Returns the height of the block with this hash, even if the block was pruned. */
     public Optional<Long> heightOf(Hash block) {
         return hashes.height(block);
     }
@@ -185,7 +185,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                         StoreRefused.corrupt(directory, "certificate " + height + " is missing"));
     }
 
-    /** What proves a block, also if the block was pruned. */
+    /** Returns a block's commit certificate, even if the block was pruned. */
     public Optional<CommitCertificate> certificate(long height) {
         return read(
                 Column.CERTIFICATES,
@@ -195,9 +195,9 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /**
-     * Checks that no other block than this one is there at its height.
+     * Checks that the store has no different block at the checkpoint's height.
      *
-     * @throws StoreRefused otherwise
+     * @throws StoreRefused if it has one
      */
     public void require(Checkpoint trusted) {
         certificate(trusted.height())
@@ -209,7 +209,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 });
     }
 
-    /** What proves masternodes faulty: of each the newest proof of each kind. */
+    /** Returns the evidence of misbehaviour: the newest of each kind for each masternode. */
     public List<Evidence> evidence() {
         return rows.scan(Column.EVIDENCE, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
                 .map(row ->
@@ -222,9 +222,9 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /**
-     * Heights of blocks that changed anything about the masternodes, from the lowest.
+     * Returns the heights of the blocks that changed the membership, in ascending order.
      *
-     * @param above only higher ones
+     * @param above the exclusive lower bound
      */
     public List<Long> membershipChanges(long above, int limit) {
         return rows.scan(Column.CHANGES, Bytes.EMPTY, StoreCodec.key(above + 1), limit).stream()
@@ -232,19 +232,19 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 .toList();
     }
 
-    /** What is kept about transactions and outputs. */
+    /** Returns the read access to transactions and outputs. */
     public LedgerStore money() {
         return money;
     }
 
-    /** The version of the node up to which a rollout is complete; older ones may not come back. */
+    /** Returns the last finalized node version: its rollout is complete, and older versions may not return. */
     public Optional<String> finalVersion() {
         return StoreFiles.finalVersion(database);
     }
 
     /**
-     * Notes that the rollout of this version is complete, and moves the data on to its format (rollouts.md, When it
-     * fails).
+     * Records that the rollout of this version is complete, and runs the format migrations that wait for that
+     * (rollouts.md, When it fails).
      */
     public void finalizeVersion(String version) {
         writer.moveOn(new Formats.Occasion.RolloutComplete());
@@ -252,9 +252,9 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /**
-     * Takes one step of {@link Pruning}, and returns false if there was nothing to do. The first block stays.
+     * Runs one {@link Pruning} step, and returns false if there was nothing to do. The genesis block is kept.
      *
-     * @param height the lowest one that stays above the first block; the head stays in any case
+     * @param height the lowest height above genesis to keep; the head is always kept
      */
     boolean pruneStep(long height) {
         synchronized (oldBlocks) {
@@ -267,7 +267,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         }
     }
 
-    /** Takes one step of an {@link IndexMigration}, and returns false if none is under way. */
+    /** Runs one {@link IndexMigration} step, and returns false if no migration is in progress. */
     boolean migrateStep() {
         synchronized (oldBlocks) {
             boolean isDue = isMigrating();
@@ -282,38 +282,36 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return IndexMigration.isUnderWay(rows);
     }
 
-    /** The lowest height above the first block whose block is kept; 1 where none was forgotten. */
+    /** Returns the lowest height above genesis whose block is stored; 1 if nothing is pruned. */
     @Override
     public long lowest() {
         return money.lowest();
     }
 
-    /** Height of the block for which the outputs were made anew last, as it did not go onto them; 0 for none. */
+    /** Returns the height of the last block that failed to apply and caused a UTXO set rebuild; 0 if none. */
     public long rebuiltFor() {
         return number(REBUILT_FOR, "the height of the last rebuild").orElse(0L);
     }
 
-    /**
-     * How many slots the chain has missed, as far as this node knew; 0 in the store of a version that did not keep it.
-     */
+    /** Returns the number of missed slots that this node knows of; 0 if an older version wrote the store. */
     public long missedSlots() {
         return number(MISSED_SLOTS, "the number of missed slots").orElse(0L);
     }
 
-    /** How long masternodes had been silent when that was last stored. */
+    /** Returns how long each masternode had been silent, as last stored. */
     public Map<PublicKey, Duration> absences() {
         return read(Column.META, ABSENCES, "the absences", StoreCodec::toAbsences).orElse(Map.of());
     }
 
-    /** The lowest height above the first block of which anything is there; above 1 after a start with a snapshot. */
+    /** Returns the lowest height above genesis with any stored data; above 1 after a snapshot restore. */
     long begins() {
         return number(BEGINS, "the lowest height").orElse(1L);
     }
 
     /**
-     * Makes the unspent outputs, the masternodes and all indexes anew from the blocks.
+     * Rebuilds the UTXO set, the membership and all indexes from the blocks.
      *
-     * @throws StoreRefused if the blocks do not lead to what their certificates say
+     * @throws StoreRefused if blocks are pruned, or do not produce the state that their certificates commit to
      */
     public void rebuild(Genesis genesis) {
         Optional<ChainState> head = head();
@@ -331,7 +329,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         hashes.complete(begins(), height());
     }
 
-    /** Whether all that follows from the blocks is there; a version before did not keep all of it. */
+    /** Whether all data derived from the blocks is present; older versions did not store all of it. */
     private boolean isIndexed() {
         return head().map(ChainState::height).equals(indexedHeight());
     }
@@ -341,21 +339,21 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /**
-     * Reads everything and compares checksums, hashes and links of all blocks, and the outputs with the head.
+     * Reads the whole store and verifies checksums, block hashes and links, and the UTXO set against the head.
      *
-     * @return how many heights there are, those whose block was pruned or never fetched included
+     * @return the number of heights, including those whose block was pruned or never fetched
      */
     public long verify() {
         database.verifyChecksums();
         return new ChainCheck(directory, this).all();
     }
 
-    /** Checks that the masternodes have certified what is here. */
+    /** Checks that the masternodes have certified this store's chain. */
     void prove(CopyProof proof) {
         head().ifPresent(state -> proof.check(directory, this, checked(state.height())));
     }
 
-    /** Of the head; 0 without one. */
+    /** Returns the height of the head; 0 if there is none. */
     long height() {
         return head().map(ChainState::height).orElse(0L);
     }
@@ -379,7 +377,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                         });
     }
 
-    /** The block of a height that must be there, with a certificate that belongs to it. */
+    /** Returns a block that must exist, after checking that its certificate matches it. */
     CertifiedBlock checked(long height) {
         CertifiedBlock block =
                 block(height)

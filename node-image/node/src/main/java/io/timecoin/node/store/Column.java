@@ -2,9 +2,9 @@ package io.timecoin.node.store;
 
 import java.util.List;
 
-/** The column families of the store. Names are on disk and never change their meaning. */
+/** Lists the store's RocksDB column families. Their names are stored on disk and never change meaning. */
 enum Column {
-    /** Format, genesis, key and head. RocksDB always makes a family of this name. */
+    /** Format, genesis, key and head. RocksDB always creates a family with this name. */
     META("default"),
     /** Height, big-endian so that keys sort by it, to the block in bincode. */
     BLOCKS("blocks"),
@@ -12,29 +12,29 @@ enum Column {
     CERTIFICATES("certificates"),
     /** Outpoint in bincode to the UTXO in bincode. */
     UTXOS("utxos"),
-    /** What the key has signed at the height being decided and in a recovery, and until when it abstains from approvals. */
+    /** The key's signing state for the current height and for recoveries, and the end of its abstention. */
     CONSENSUS("consensus"),
-    /** Script with its length, then outpoint, to nothing: the unspent outputs of an owner. */
+    /** Length-prefixed script and outpoint, with no value: an owner's UTXOs. */
     OWNERS("owners"),
     /** Format 1: txid to the height and index in its block. */
     TRANSACTIONS("transactions"),
-    /** Format 1: script with its length, height and index to the txid: what an owner paid or received. */
+    /** Format 1: length-prefixed script, height and index to the txid: an owner's transaction history. */
     HISTORY("history"),
     /** Format 1: outpoint to the transaction that spent it, height and time. */
     SPENT("spent"),
-    /** Height, big-endian, to the outputs that the block spent: with them its effects can be undone. */
+    /** Height, big-endian, to the block's undo data: the outputs that it spent. */
     UNDO("undo"),
     /** Outpoint to the only transaction that this node approves for it, unless the journal has a newer lock. Kept until it is spent. */
     LOCKS("locks"),
-    /** Txid to a transaction that this node has approved, and that is neither in a block nor in the journal. */
+    /** Txid to a transaction that this node has approved and that is neither in a block nor in the journal. */
     PENDING("pending"),
     /** {@link ReportedRows Payments} that lock reports name and that are not locked. Older versions ignore them. */
     REPORTED("reported"),
-    /** Txid to a certificate of finality that is neither in the journal nor found through {@link #PLACES}. */
+    /** Txid to a finality certificate that is neither in the journal nor found through {@link #PLACES}. */
     FINALITY("finality"),
-    /** Heights, big-endian, of the blocks that changed anything about the masternodes, to nothing. */
+    /** Heights, big-endian, of the blocks that changed the membership, with no value. */
     CHANGES("membership-changes"),
-    /** Key of a masternode and the kind of its fault to the newest proof of it. */
+    /** Masternode key and kind of misbehaviour to the newest evidence of it. */
     EVIDENCE("evidence"),
     /** Hash of a block to its height, big-endian. */
     HASHES("block-hashes"),
@@ -42,11 +42,11 @@ enum Column {
     JOURNAL("journal"),
     /** {@link RowNumbers Number} to a {@link CertificatePage}. */
     APPROVALS("approvals"),
-    /** The start of a txid to the height and index in its block, and the page with its certificate. */
+    /** Txid prefix to the height, the index in the block, and the page with its certificate. */
     PLACES("places"),
-    /** The start of a txid and an output's index to the height and index of the transaction that spent it. */
+    /** Txid prefix and output index to the height and index of the spending transaction. */
     SPENDERS("spenders"),
-    /** Hash of an owner, height and index to nothing: what the owner paid or received. */
+    /** Owner hash, height and index, with no value: an owner's transaction history. */
     OWNER_HISTORY("owner-history");
 
     private final String familyName;
@@ -59,7 +59,7 @@ enum Column {
         return familyName;
     }
 
-    /** What follows from the blocks and can be made anew from them. */
+    /** Returns the columns that are derived from the blocks and can be rebuilt from them. */
     static List<Column> derived() {
         return List.of(
                 UTXOS,
@@ -75,12 +75,12 @@ enum Column {
                 OWNER_HISTORY);
     }
 
-    /** Where format 2 finds the payments and outputs that clients ask for. */
+    /** Returns the format 2 indexes that serve client queries for payments and outputs. */
     static List<Column> indexes() {
         return List.of(OWNERS, PLACES, SPENDERS, OWNER_HISTORY);
     }
 
-    /** What the key has signed, besides the journal: no reset and no rebuild may lose it. */
+    /** Returns the columns that, with the journal, hold the signing state. Resets and rebuilds must keep them. */
     static List<Column> promises() {
         return List.of(CONSENSUS, LOCKS, PENDING);
     }

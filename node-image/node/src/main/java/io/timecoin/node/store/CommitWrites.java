@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a block changes besides itself: the unspent outputs, their owners, and where to find what it did. */
+/** Writes the effects of a committed block: UTXO changes, undo data, membership and index rows. */
 final class CommitWrites {
     private final TransactionIndex index;
     private final RowWrites writes;
@@ -28,8 +28,8 @@ final class CommitWrites {
     /**
      * Adds the effects of a block.
      *
-     * @param membership the masternodes after the block, where it changes anything about them
-     * @param pages that hold the certificates of its transactions
+     * @param membership the membership after the block, if the block changes it
+     * @param pages the certificate page of each of its transactions
      */
     void put(
             Block block,
@@ -58,7 +58,7 @@ final class CommitWrites {
         }
     }
 
-    /** The rest of {@link #put}: owners, places, spenders and history. */
+    /** The rest of {@link #put}: the owner, location, spender and history indexes. */
     void putIndex(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
         Map<OutPoint, Utxo> spent = new HashMap<>();
         for (UtxoChange change : changes) {
@@ -73,7 +73,7 @@ final class CommitWrites {
         }
     }
 
-    /** Only the unspent outputs and their owners: of the blocks that led to them nothing is known. */
+    /** Adds only UTXOs and their owner rows, for outputs whose blocks are unknown. */
     static void create(RowWrites writes, List<Utxo> outputs) {
         for (Utxo output : outputs) {
             UtxoChange change = new UtxoChange.Created(output);

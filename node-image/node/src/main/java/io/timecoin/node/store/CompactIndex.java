@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The index of format 2. Keys hold a part of a hash, and values only a place: everything else is read from the block. */
+/** Implements the format 2 index, which maps hash prefixes to locations and reads the rest from the block. */
 record CompactIndex(Path directory, RowReads rows) implements TransactionIndex {
-    /** Bytes of a txid in a key. An address has no more, so a collision here is no cheaper than one there. */
+    /** Txid bytes in a key. An address has no more, so a collision is no cheaper here than for an address. */
     private static final int TXID_BYTES = 20;
 
-    /** Bytes of the hash of an owner in a key. Only the match of somebody else's hash would do harm. */
+    /** Owner hash bytes in a key. Only a second preimage of another owner's hash would be harmful. */
     private static final int OWNER_BYTES = 16;
 
     /** A row of {@link Column#PLACES}. */
@@ -41,7 +41,7 @@ record CompactIndex(Path directory, RowReads rows) implements TransactionIndex {
         return entry(txid).map(Entry::place);
     }
 
-    /** The page with the certificate of a transaction in a block. */
+    /** Returns the certificate page of a transaction that is in a block. */
     Optional<Long> page(Hash txid) {
         return entry(txid).flatMap(Entry::page);
     }
@@ -96,7 +96,7 @@ record CompactIndex(Path directory, RowReads rows) implements TransactionIndex {
         writes.put(Column.OWNER_HISTORY, historyKey(script, place), Bytes.EMPTY);
     }
 
-    /** Deletes what {@link #putWithHistory} added, except the place. */
+    /** Deletes the rows that {@link #putWithHistory} added, except the location. */
     void deleteEffects(RowWrites writes, Block block, int index, Map<OutPoint, Utxo> spent) {
         Transaction transaction = block.transactions().get(index);
         TransactionPlace place = new TransactionPlace(block.height(), index);

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a copy of the chain is the network's, whoever made it: the masternodes that follow from the genesis have certified
- * its head, with it the digest of the outputs, and the trusted block is in it.
+ * Verifies that a copy of the chain, from any source, is the network's: the masternodes derived from the genesis have
+ * certified its head and UTXO digest, and it contains the trusted block.
  *
  * @param recoveries the recovery records that the owner accepts
  */
@@ -27,16 +27,16 @@ public record CopyProof(
         recoveries = List.copyOf(recoveries);
     }
 
-    /** For a chain that was never recovered. */
+    /** Creates a verifier for a chain that was never recovered. */
     public CopyProof(Genesis genesis, SignatureVerifier signatures, Optional<Checkpoint> trusted) {
         this(genesis, signatures, trusted, List.of());
     }
 
     /**
-     * Checks what {@link ChainStore#verify} leaves open, which knows neither masternodes nor their keys.
+     * Checks membership and signatures, which {@link ChainStore#verify} does not.
      *
-     * @param head the copy's; it fits to the outputs and the blocks below
-     * @throws StoreRefused if the copy proves nothing
+     * @param head the copy's head, already checked against its UTXO set and the blocks below
+     * @throws StoreRefused if the verification fails
      */
     void check(Path directory, ChainStore copy, CertifiedBlock head) {
         trusted.ifPresent(block -> {

@@ -31,11 +31,11 @@ import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 
 /**
- * One RocksDB with the store's column families; turns its errors into {@link StoreRefused}. Any thread may use it. A call
- * into a closed RocksDB would end the process, so closing waits for those at work and later ones fail.
+ * Wraps a RocksDB instance with the store's column families, and translates its errors to {@link StoreRefused}.
+ * Thread-safe. Calling a closed RocksDB crashes the process, so closing waits for running calls and later calls fail.
  */
 final class Database implements AutoCloseable {
-    /** Bytes of a copy that are written at once. */
+    /** Bytes per write batch when copying. */
     private static final long COPIED_AT_ONCE = 1L << 20;
 
     private final Path directory;
@@ -59,22 +59,22 @@ final class Database implements AutoCloseable {
         this.rows = new RowReads(this, rocks, sparseKeys, options.reading());
     }
 
-    /** Makes a new database; the directory's parent exists, the directory does not. */
+    /** Creates a database. The directory must not exist, but its parent must. */
     static Database create(Path directory) {
         RocksDB.loadLibrary();
         return open(directory, DatabaseOptions.toCreate(), RocksDB::open);
     }
 
     /**
-     * Makes a new database for a lot of data that is of no use before all of it is there: nothing is on the disk before
-     * {@link #finishFilling}.
+     * Creates a database for a bulk load, whose data is useless until complete: nothing is durable before {@link
+     * #finishFilling}.
      */
     static Database createToFill(Path directory) {
         RocksDB.loadLibrary();
         return open(directory, DatabaseOptions.toFill(), RocksDB::open);
     }
 
-    /** Opens what {@link #create} made; never makes a new one in the place of a damaged one. */
+    /** Opens an existing database. Never replaces a damaged one with a new one. */
     static Database open(Path directory) {
         RocksDB.loadLibrary();
         requireLog(directory);
@@ -88,7 +88,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Opens it without its last write if a crash has torn that, which nobody has relied on yet. */
+    /** Opens the database without its last write if a crash tore it; that write was never acknowledged. */
     private static Database openTorn(Path directory, StoreRefused refused) {
         try {
             TornLog log = TornLog.of(directory).orElseThrow(() -> refused);
@@ -105,8 +105,8 @@ final class Database implements AutoCloseable {
     }
 
     /**
-     * What was written last may be in the log alone. RocksDB always keeps one, and takes none for an empty one; it notices
-     * by itself if one of the older logs is missing.
+     * Requires a write-ahead log, which may hold the only copy of the latest writes. RocksDB always keeps one but
+     * treats a missing one as empty; it only detects missing older logs.
      */
     private static void requireLog(Path directory) {
         try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "*.log")) {
@@ -121,13 +121,13 @@ final class Database implements AutoCloseable {
     }
 
     /**
-     * Opens it for reading as it is at one moment; another process may go on writing it. Nothing on the disk is changed.
+     * Opens a read-only, point-in-time view while another process may be writing. Changes nothing on disk.
      *
-     * <p>RocksDB reads first which files count and then the log. Rows that the writer moves from the log to a file in between
-     * would be missing, so it is only believed if the same files count afterwards. (A checkpoint of RocksDB can be made by
-     * the writer alone: one of another process lacks what is in the log.)
+     * <p>RocksDB reads the manifest first and the log second, and would miss rows flushed in between. The view is
+     * therefore accepted only if the manifest is unchanged afterwards. (Only the writer can create a RocksDB
+     * checkpoint: one from another process lacks the log's contents.)
      *
-     * @return nothing if the writer was faster: try again
+     * @return empty if the manifest changed; the caller should retry
      */
     static Optional<Database> openToRead(Path directory) {
         RocksDB.loadLibrary();
@@ -145,7 +145,7 @@ final class Database implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** The name of the file that lists them, and its length: it grows with every change. Nothing while it is replaced. */
+    /** Returns the manifest's name and length, which grows with every change; empty while it is being replaced. */
     private static Optional<String> filesThatCount(Path directory) {
         try {
             String list = Files.readString(directory.resolve("CURRENT")).strip();
@@ -157,7 +157,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** One of RocksDB's ways to open. */
+    /** One of RocksDB's open methods. */
     interface Opening {
         RocksDB open(
                 DBOptions options,
@@ -192,7 +192,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** The families that a database has; those of a later version of the node are among them after a rollback. */
+    /** Lists the database's column families, which after a rollback include those of a newer node version. */
     private static List<String> existing(Path directory, DatabaseOptions options)
             throws RocksDBException {
         if (options.creates()) {
@@ -208,12 +208,12 @@ final class Database implements AutoCloseable {
     /** A key and its value. */
     record Row(Bytes key, Bytes value) {}
 
-    /** Reads rows as they are at each call. */
+    /** Returns a reader of the latest rows. */
     RowReads rows() {
         return rows;
     }
 
-    /** As {@link RowReads#asOfNow}. */
+    /** See {@link RowReads#asOfNow}. */
     <T> T asOfNow(Function<RowReads, T> question) {
         return whileOpen(() -> {
             Snapshot now = rocks.getSnapshot();
@@ -225,14 +225,14 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** Ends the long work of a caller if others wait for it to close the database. */
+    /** Aborts a long-running read if another thread is waiting to close the database. */
     void giveWay() {
         if (closing.hasQueuedThreads()) {
             throw new IllegalStateException("the store is about to be closed");
         }
     }
 
-    /** Deletes everything of a column; not atomic with anything else. */
+    /** Deletes all rows of a column; not atomic with any other write. */
     void clear(Column column) {
         whileOpen(() -> {
             try (RocksIterator rows = rocks.newIterator(handle(column));
@@ -247,7 +247,7 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** Has RocksDB free the disk space of a column's deleted rows soon, also if nothing more is written to it. */
+    /** Schedules a compaction, so that a column's deleted rows free their disk space even without more writes. */
     void reclaim(Column column) {
         whileOpen(() -> {
             try (FlushOptions wait = new FlushOptions()) {
@@ -258,7 +258,7 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** Empties the write buffers in the background. */
+    /** Flushes the memtables in the background. */
     void startFlush() {
         whileOpen(() -> {
             try (FlushOptions background =
@@ -269,7 +269,7 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** Performs all writes or none; they are on the disk when this returns. */
+    /** Applies the writes atomically and syncs them to disk before returning. */
     void write(Consumer<RowWrites> collect) {
         writeAndReturn(writes -> {
             collect.accept(writes);
@@ -277,7 +277,7 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** As {@link #write}, with a result. */
+    /** Like {@link #write}, but returns a result. */
     <T> T writeAndReturn(Function<RowWrites, T> collect) {
         return whileOpen(() -> {
             try (WriteBatch batch = new WriteBatch()) {
@@ -288,15 +288,15 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** A database that is only read may be of a version that had no such column yet. */
+    /** Returns a column's handle; empty if a read-only database predates the column. */
     Optional<ColumnFamilyHandle> family(Column column) {
         return Optional.ofNullable(families.get(column.familyName()));
     }
 
     /**
-     * Copies everything into a new database, families of other versions too.
+     * Copies everything into a new database, including column families of other node versions.
      *
-     * @param without a column of which nothing is copied
+     * @param without the column to skip
      */
     void copyTo(Path target, Column without) {
         whileOpen(() -> {
@@ -328,13 +328,13 @@ final class Database implements AutoCloseable {
                     batch.clear();
                 }
             }
-            // A damaged entry ends the iteration as if there were no more.
+            // A corrupt entry ends the iteration silently; status() throws the error.
             entries.status();
             rocks.write(options.writing(), batch);
         }
     }
 
-    /** Brings all that was written to the disk. */
+    /** Flushes all bulk-loaded data to disk. */
     void finishFilling() {
         whileOpen(() -> {
             flush();
@@ -342,14 +342,14 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** Brings everything into files with checksums: where a log is cut short, nobody can tell from a crash. */
+    /** Flushes everything to checksummed SST files, because a truncated log is indistinguishable from a crash. */
     private void flush() throws RocksDBException {
         try (FlushOptions wait = new FlushOptions()) {
             rocks.flush(wait, List.copyOf(families.values()));
         }
     }
 
-    /** Bytes in complete files, by the name of the family. */
+    /** Returns the bytes in SST files, by column family name. */
     SortedMap<String, Long> fileBytesByFamily() {
         return whileOpen(() -> {
             SortedMap<String, Long> sizes = new TreeMap<>();
@@ -362,7 +362,7 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** Reads every file and compares its checksums. */
+    /** Reads every file and verifies its checksums. */
     void verifyChecksums() {
         whileOpen(() -> {
             rocks.verifyChecksum();
@@ -370,7 +370,7 @@ final class Database implements AutoCloseable {
         });
     }
 
-    /** Bytes in files that are complete; what still stands in the log is not counted. */
+    /** Returns the bytes in SST files; data that is only in the write-ahead log is not counted. */
     long fileBytes() {
         return whileOpen(
                 () -> rocks.getLiveFilesMetaData().stream().mapToLong(file -> file.size()).sum());

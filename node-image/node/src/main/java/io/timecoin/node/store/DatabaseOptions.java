@@ -21,65 +21,65 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteOptions;
 
 /**
- * RocksDB set for one writer with small data: a node has about 110 MB in all, blocks arrive every few seconds, and reads
- * are of the newest blocks or of long ranges that no cache would hold.
+ * Tunes RocksDB for a single writer with little data: a node has about 110 MB in total, blocks arrive every few
+ * seconds, and reads target the newest blocks or long ranges that no cache would hold.
  */
 final class DatabaseOptions implements AutoCloseable {
-    /** Bytes. Indexes, filters and the last few hundred blocks; a larger one would only hold what the page cache has. */
+    /** Bytes for indexes, filters and the last few hundred blocks; more would only duplicate the page cache. */
     private static final long BLOCK_CACHE = 4L << 20;
 
-    /** Part of the cache in which rows do not push out indexes and filters: each lookup needs those, and a row once. */
+    /** Share of the cache reserved for indexes and filters: every lookup needs them, but a row is read once. */
     private static final double FOR_INDEXES = 0.8;
 
-    /** Bytes per column family: some seconds of the highest load, so that most locks are gone before they reach a file. */
+    /** Bytes per column family: a few seconds of peak load, so that most locks are released before they are flushed. */
     static final long WRITE_BUFFER = 4L << 20;
 
-    /** Bytes over all column families; then the largest buffer is flushed. */
+    /** Total bytes across column families, above which the largest buffer is flushed. */
     private static final long ALL_WRITE_BUFFERS = 10L << 20;
 
-    /** Bytes of log read again at a start; then the oldest buffer is flushed. */
+    /** Bytes of log to replay at startup, above which the oldest buffer is flushed. */
     private static final long WRITE_AHEAD_LOG = 24L << 20;
 
-    /** Bytes over all column families while a database is filled, by a process that does nothing else. */
+    /** Total bytes across column families during a bulk load, when the process does nothing else. */
     private static final long FILLING_BUFFERS = 96L << 20;
 
-    /** Bytes per column family while a database is filled: a million outputs sort themselves in a few buffers. */
+    /** Bytes per column family during a bulk load: a million outputs fit into a few buffers. */
     private static final long FILLING_BUFFER = 32L << 20;
 
     /**
-     * Bytes of the first sorted level. Every few write buffers all of it is written anew, so it must not be much larger than
-     * they are: with the usual 256 MB each payment costs more than the one before.
+     * Bytes in level 1. It is rewritten every few flushes, so it must not be much larger than the write buffers: with
+     * the default of 256 MB, each payment costs more than the one before.
      */
     private static final long FIRST_LEVEL = 32L << 20;
 
-    /** Each level is so many times the one before. Keys are hashes, so a file that moves down rewrites as many. */
+    /** Size ratio between levels. Keys are hashes, so compacting a file rewrites this many files below it. */
     private static final int LEVEL_GROWTH = 4;
 
     /**
-     * New files of an index at which they are merged into its first level, which is rewritten each time. No payment waits for
-     * a read of an index, so it may look into three times as many as usual.
+     * Level 0 files of an index that trigger a compaction, which rewrites level 1. Payments never wait for an index
+     * read, so this is three times the default.
      */
     private static final int NEW_INDEX_FILES = 12;
 
-    /** Bytes by which a write buffer grows; most columns of a resting node need one piece. */
+    /** Bytes by which a write buffer grows; most columns of an idle node need one arena block. */
     private static final long BUFFER_PIECE = 128L << 10;
 
-    /** Bytes per file: what one merge takes at least. */
+    /** Bytes per SST file, the smallest unit of compaction. */
     private static final long FILE_BYTES = 16L << 20;
 
-    /** Bytes in memory for each file that is merged or written; the usual are 2 MB and 1 MB. */
+    /** Buffer bytes for each file being compacted or written; the defaults are 2 MB and 1 MB. */
     private static final long FILE_BUFFER = 256L << 10;
 
-    /** Files kept open; chains of many files reopen the old ones. */
+    /** Files kept open; a chain with more files reopens old ones on demand. */
     private static final int OPEN_FILES = 256;
 
     /** Bytes per file of RocksDB's own log, which holds warnings only. */
     private static final long INFO_LOG = 256L << 10;
 
-    /** Bloom bits per key: one lookup in a hundred for an absent key reads a file in vain. */
+    /** Bloom filter bits per key, for a false positive rate of 1 %. */
     private static final double BLOOM_BITS = 10;
 
-    /** Part of a write buffer that is a Bloom filter of its keys. */
+    /** Share of a write buffer used for a Bloom filter of its keys. */
     private static final double BUFFER_FILTER = 0.01;
 
     private static final int ALL_FILES = -1;
@@ -113,27 +113,26 @@ final class DatabaseOptions implements AutoCloseable {
                 DBOptions.getDBOptionsFromProps(withoutGaps())
                         .setCreateIfMissing(creates())
                         .setErrorIfExists(creates())
-                        // A version with more columns than the one before adds them by itself.
+                        // A newer version adds its new columns automatically.
                         .setCreateMissingColumnFamilies(use != Use.READ)
                         .setParanoidChecks(true)
-                        // A record cut short at the end was never acknowledged. A damaged one in
-                        // the middle may be a vote that left: refuse it, do not skip it.
+                        // A truncated last record was never acknowledged. A corrupt record in the
+                        // middle may be a vote that was sent: fail, do not skip it.
                         .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
                         .setMaxTotalWalSize(WRITE_AHEAD_LOG)
                         .setDbWriteBufferSize(fills ? FILLING_BUFFERS : ALL_WRITE_BUFFERS)
-                        // Whoever only reads holds all files, since the writer may delete them.
+                        // A reader keeps all files open, because the writer may delete them.
                         .setMaxOpenFiles(use == Use.READ ? ALL_FILES : OPEN_FILES)
-                        // So few files are kept in one group: in the usual 64 they would push each
-                        // other out.
+                        // One shard: in the default 64, so few files would evict each other.
                         .setTableCacheNumshardbits(0)
                         // One thread to flush, one to compact.
                         .setMaxBackgroundJobs(2)
                         .setCompactionReadaheadSize(FILE_BUFFER)
                         .setWritableFileMaxBufferSize(FILE_BUFFER)
-                        // Only housekeeping writes beside the event loop, and seldom.
+                        // Besides the event loop, only housekeeping writes, and rarely.
                         .setAllowConcurrentMemtableWrite(false)
                         .setEnableWriteThreadAdaptiveYield(false)
-                        // Statistics wake the processor up and nobody reads them.
+                        // Statistics wake the CPU, and nothing reads them.
                         .setStatsDumpPeriodSec(0)
                         .setStatsPersistPeriodSec(0)
                         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -149,19 +148,19 @@ final class DatabaseOptions implements AutoCloseable {
                                         .setCacheIndexAndFilterBlocks(true)
                                         .setPinL0FilterAndIndexBlocksInCache(true)
                                         .setFilterPolicy(filter)
-                                        // In pieces: whole ones of large files push each other out
-                                        // of the cache.
+                                        // Partitioned: the full indexes of large files would evict
+                                        // each other from the cache.
                                         .setIndexType(IndexType.kTwoLevelIndexSearch)
                                         .setPartitionFilters(true));
         if (fills) {
-            // Nobody looks for what is written, so it need not be in order before it is in a file.
+            // Nothing reads during a bulk load, so rows need no order before the flush.
             column.setMemTableConfig(new VectorMemTableConfig());
         } else {
             column.setMaxBytesForLevelBase(FIRST_LEVEL)
                     .setMaxBytesForLevelMultiplier(LEVEL_GROWTH)
                     .setArenaBlockSize(BUFFER_PIECE)
                     .setTargetFileSizeBase(FILE_BYTES)
-                    // Most of what a payment asks for is not there: its lock, its certificate.
+                    // Most lookups for a payment (lock, certificate) miss.
                     .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER)
                     .setMemtableWholeKeyFiltering(true);
         }
@@ -172,7 +171,7 @@ final class DatabaseOptions implements AutoCloseable {
                         .setMemtablePrefixBloomSizeRatio(0);
     }
 
-    /** Without a log that was closed, a database does not open. The one option that the Java API sets by its name alone. */
+    /** Makes opening fail if a closed write-ahead log is missing. The Java API can set this option only by its name. */
     private static Properties withoutGaps() {
         Properties options = new Properties();
         options.setProperty("track_and_verify_wals_in_manifest", "true");
@@ -184,17 +183,17 @@ final class DatabaseOptions implements AutoCloseable {
         return new DatabaseOptions(Use.CREATE);
     }
 
-    /** For a new one that counts when it is complete. */
+    /** For a bulk load into a new database. */
     static DatabaseOptions toFill() {
         return new DatabaseOptions(Use.FILL);
     }
 
-    /** For one that exists, which this process alone writes. */
+    /** For an existing database that only this process writes. */
     static DatabaseOptions toWrite() {
         return new DatabaseOptions(Use.WRITE);
     }
 
-    /** For one that another process may be writing. */
+    /** For reading a database that another process may be writing. */
     static DatabaseOptions toRead() {
         return new DatabaseOptions(Use.READ);
     }
@@ -203,7 +202,7 @@ final class DatabaseOptions implements AutoCloseable {
         return use == Use.CREATE || use == Use.FILL;
     }
 
-    /** The families to open: all that exist, as RocksDB demands, and for writing all that this version knows. */
+    /** Returns the families to open: all existing ones, as RocksDB requires, plus all known ones when writing. */
     List<String> families(List<String> existing) {
         SortedSet<String> families = new TreeSet<>(existing);
         if (use != Use.READ) {
@@ -229,7 +228,7 @@ final class DatabaseOptions implements AutoCloseable {
         return reading;
     }
 
-    /** A write is on the disk when it returns, unless the database is being filled. */
+    /** Returns options that sync every write, except during a bulk load. */
     WriteOptions writing() {
         return writing;
     }

@@ -13,13 +13,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a data directory to one process. RocksDB has a lock of its own, but only inside a database that exists; this one
- * also covers making and setting aside a database. The file holds the owner's process id for messages.
+ * Locks a data directory for one process. RocksDB's own lock needs an existing database; this one also covers creating
+ * a database and moving it aside. The lock file holds the owner's PID for error messages.
  */
 public final class DirectoryLock implements AutoCloseable {
     private static final String FILE = "lock";
 
-    /** Longest text of a process id that is read for a message. */
+    /** Maximum length of the PID that is read for an error message. */
     private static final int MAX_OWNER = 20;
 
     private final FileChannel channel;
@@ -29,9 +29,9 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Makes the directory if need be and takes it.
+     * Creates the directory if necessary and locks it.
      *
-     * @throws StoreRefused if it cannot be made or another process has it
+     * @throws StoreRefused if it cannot be created or another process holds the lock
      */
     static DirectoryLock take(Path directory) {
         try {
@@ -57,7 +57,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * The process that works with a data directory, if one does.
+     * Returns the process that holds the lock of a data directory, if any.
      *
      * @throws StoreRefused if the directory cannot be read
      */
@@ -83,7 +83,7 @@ public final class DirectoryLock implements AutoCloseable {
         try {
             return channel.tryLock();
         } catch (OverlappingFileLockException e) {
-            // This very process has it, through another channel.
+            // This process already holds the lock through another channel.
             return null;
         }
     }

@@ -9,21 +9,21 @@ import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
 /**
- * Why files cannot be used, found by trying. Systems say it in the language of the locale, and of a quota in other words than
- * of a full disk; their codes come through neither Java nor RocksDB.
+ * Diagnoses a file system error with a test write. OS messages are localized and differ between a full disk and an
+ * exceeded quota, and neither Java nor RocksDB exposes the error code.
  */
 enum DiskTrial {
     /** Nothing is wrong with the disk. */
     WORKS,
-    /** The disk is full, or the user's part of it. */
+    /** The disk is full, or the user's quota is exhausted. */
     NO_SPACE,
-    /** The user may not write there, or not use a file. */
+    /** The user lacks permission for the directory or one of its files. */
     FORBIDDEN;
 
     /** Bytes; RocksDB writes files of this size. */
     private static final int NEEDED = 4 << 20;
 
-    /** Tries the folder with this name, or the nearest one above that is there. */
+    /** Probes a directory, or its nearest existing ancestor. */
     static DiskTrial of(Path place) {
         Path folder = existing(place.toAbsolutePath());
         if (!isAllowed(folder)) {

@@ -5,11 +5,11 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 
-/** Puts failures of the file system into words; Java's own messages are often the bare path. */
+/** Describes file system errors, for which Java's own message is often just the path. */
 public final class FileErrors {
     private FileErrors() {}
 
-    /** What went wrong, with the path, as part of a sentence. */
+    /** Returns a sentence fragment with the error and the path. */
     public static String describe(IOException error) {
         return switch (error) {
             case AccessDeniedException denied -> "no permission for " + denied.getFile();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The index as release 1.0.0 reads it, with whole ids in keys and values. {@link IndexMigration} empties it. */
+/** Implements the format 1 index, which release 1.0.0 reads, with full IDs. {@link IndexMigration} empties it. */
 record Format1Index(Path directory, RowReads rows) implements TransactionIndex {
     static final List<Column> COLUMNS = List.of(Column.TRANSACTIONS, Column.SPENT, Column.HISTORY);
 

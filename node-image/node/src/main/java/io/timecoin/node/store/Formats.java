@@ -5,13 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The formats of stored data that this version of the node can use, and how each becomes the next.
+ * Defines the storage formats that this node version supports, and the migrations between them.
  *
- * <p>A new version goes on with the format that it finds, so that the version before can come back. It moves the data
- * on only when that is over (data.md, Storage format upgrades), one atomic batch for
- * each step: a crash leaves one format or the other. What takes longer is left to {@link Housekeeping}.
- * A new column needs no new format: opening adds what is missing and
- * keeps what is unknown.
+ * <p>A new version keeps the format that it finds, so that it can be rolled back. It migrates only once a rollback is
+ * ruled out (data.md, Storage format upgrades), with one atomic batch per step: a crash leaves one format or the other.
+ * Longer work is left to {@link Housekeeping}. A new column needs no new format: opening adds missing columns and keeps
+ * unknown ones.
  */
 final class Formats {
     static final Bytes KEY = Bytes.utf8("format");
@@ -19,10 +18,10 @@ final class Formats {
     /** Set in the stored number during and after a recovery. Release 1.0.0, which would vote again, then refuses the store. */
     private static final int RECOVERY_FLAG = 1 << 16;
 
-    /** The formats of this version. Format 2 has the {@link Journal}, pages of certificates and the {@link CompactIndex}. */
+    /** The supported formats. Format 2 adds the {@link Journal}, certificate pages and {@link CompactIndex}. */
     static final Formats KNOWN = new Formats(1, List.of(IndexMigration.BEGIN));
 
-    /** What may make a migration due. */
+    /** An event that may trigger a migration. */
     sealed interface Occasion {
         record RolloutComplete() implements Occasion {}
 
@@ -30,16 +29,16 @@ final class Formats {
         record BlockStored(int rules) implements Occasion {}
     }
 
-    /** Rewrites the data of one format as the next wants them. */
+    /** Converts the data of one format to the next. */
     interface Migration {
         /**
-         * Adds what the step changes to its batch.
+         * Adds the migration's changes to its batch.
          *
-         * @param from the data as they are
+         * @param from the database before the migration
          */
         void migrate(Database from, RowWrites writes);
 
-        /** Whether the versions that cannot read the next format will not come back. */
+        /** Whether the event rules out a rollback to versions that cannot read the next format. */
         default boolean isDue(Occasion occasion) {
             return occasion instanceof Occasion.RolloutComplete;
         }
@@ -48,13 +47,13 @@ final class Formats {
     private final int oldest;
     private final List<Migration> migrations;
 
-    /** @param migrations the first makes the second format of the oldest, and so on */
+    /** Takes the migrations in order, beginning with the one from the oldest format. */
     Formats(int oldest, List<Migration> migrations) {
         this.oldest = oldest;
         this.migrations = List.copyOf(migrations);
     }
 
-    /** The one that a new store has: nothing stands in the way of going back to the version before. */
+    /** Returns the format of a new store: the oldest, so that a rollback to the previous version is possible. */
     int oldest() {
         return oldest;
     }
@@ -82,7 +81,7 @@ final class Formats {
                 StoreCodec.ofFormat(marked ? format | RECOVERY_FLAG : format & ~RECOVERY_FLAG));
     }
 
-    /** Refuses data that this version cannot read. */
+    /** Rejects a store whose format this version cannot read. */
     void check(Path directory, Database database) {
         int found = of(directory, database);
         if (found > newest()) {
@@ -94,7 +93,7 @@ final class Formats {
         }
     }
 
-    /** Brings the data to the newest format that is due, step by step. */
+    /** Runs every migration that is due, in order. */
     void moveOn(Path directory, Database database, Occasion occasion) {
         for (int at = of(directory, database);
                 at < newest() && migrations.get(at - oldest).isDue(occasion);

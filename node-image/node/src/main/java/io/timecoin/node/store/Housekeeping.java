@@ -10,18 +10,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Indexes the newest block, prunes a store and migrates its format in the background. It works in short steps and for at most a third of the time, so
- * that all masternodes can migrate at once and keep voting.
+ * Indexes the newest block, prunes the store and migrates its format on a background thread. It works in short steps
+ * and for at most a third of the time, so that all masternodes can migrate at once and keep voting.
  */
 public final class Housekeeping implements AutoCloseable {
-    /** Fewest blocks to keep: what peers are asked for after a usual absence, and more than status and consensus look back. */
+    /** Minimum blocks to keep: enough for peers after typical downtime, and more than status and consensus read. */
     public static final long MIN_KEPT = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger("store");
     private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
     private static final int PAUSE_PER_STEP = 2;
 
-    /** The payments that had to wait for a block go first. */
+    /** Lets the payments that were waiting for the block go first. */
     private static final Duration INDEX_AFTER = Duration.ofMillis(100);
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
@@ -40,9 +40,9 @@ public final class Housekeeping implements AutoCloseable {
     }
 
     /**
-     * Starts the work; close it before the store.
+     * Starts the background thread. Close it before the store.
      *
-     * @param kept how many of the newest blocks stay, {@link #MIN_KEPT} or more; all without
+     * @param kept how many of the newest blocks to keep, at least {@link #MIN_KEPT}; all if empty
      */
     public static Housekeeping start(ChainStore store, Optional<Long> kept) {
         if (kept.filter(blocks -> blocks < MIN_KEPT).isPresent()) {
@@ -54,7 +54,7 @@ public final class Housekeeping implements AutoCloseable {
         return housekeeping;
     }
 
-    /** @param step returns whether there was anything to do */
+    /** Starts a thread that repeats a step, which returns whether it had any work. */
     static Housekeeping start(BooleanSupplier step, Duration retryAfter) {
         Housekeeping housekeeping = new Housekeeping(step, retryAfter);
         housekeeping.thread.start();
@@ -72,7 +72,7 @@ public final class Housekeeping implements AutoCloseable {
         }
     }
 
-    /** Returns the pause until the next step. A failure may pass, as a full disk does. */
+    /** Runs a step and returns the pause before the next. Failures, such as a full disk, may be temporary. */
     private Duration tryStep() {
         long start = System.nanoTime();
         try {
@@ -90,7 +90,7 @@ public final class Housekeeping implements AutoCloseable {
         }
     }
 
-    /** Why the last step failed; empty once one has succeeded. Any thread may ask. */
+    /** Returns why the last step failed, or empty if it succeeded. Thread-safe. */
     public Optional<String> failure() {
         return failure;
     }
@@ -113,7 +113,7 @@ public final class Housekeeping implements AutoCloseable {
         return pruned || migrated;
     }
 
-    /** Waits for the step under way. */
+    /** Stops the thread after its current step. */
     @Override
     public void close() {
         closing.countDown();

@@ -19,18 +19,18 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The index rows of the newest block, while they are not written yet. They are most of a block's rows and no vote needs them,
- * so the event loop leaves them to {@link Housekeeping}. Whoever needs them sooner writes them first: a reader of the index,
- * the next commit, or the next start. Any thread may use it.
+ * Defers writing the index rows of the newest block. They are most of a block's rows and no vote needs them, so the
+ * event loop leaves them to {@link Housekeeping}. An index read, the next commit or the next startup writes them first
+ * if they are still pending. Thread-safe.
  */
 final class IndexBacklog {
-    /** Transactions from which a block's index is worth a synced write of its own. */
+    /** Minimum transaction count at which a block's index is worth a separate synced write. */
     static final int LEAST_TRANSACTIONS = 16;
 
-    /** The page with the certificate of each transaction of the head. It is there until the head is indexed. */
+    /** Key of the certificate pages of the head's transactions; present until the head is indexed. */
     static final Bytes KEY = Bytes.utf8("unindexed");
 
-    /** What the index needs of a block. */
+    /** The data needed to index a block. */
     record Entry(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
         boolean isLarge() {
             return block.transactions().size() >= LEAST_TRANSACTIONS;
@@ -50,7 +50,7 @@ final class IndexBacklog {
     private final Database database;
     private Optional<Entry> waiting = Optional.empty();
 
-    /** From before a commit is visible until its block is indexed. */
+    /** True from before a commit is visible until its block is indexed. */
     private volatile boolean isBehind;
 
     private final AtomicLong commits = new AtomicLong();
@@ -61,12 +61,12 @@ final class IndexBacklog {
         this.database = database;
     }
 
-    /** The listener is told of each block that waits, and must not wait itself. */
+    /** Sets the listener that is notified of each pending block. It must not block. */
     void listen(Runnable newListener) {
         listener = newListener;
     }
 
-    /** Writes the rows that a process before has left. */
+    /** Writes the index rows that the previous process left pending. */
     void resume(LedgerStore money, long head) {
         database.rows()
                 .get(Column.META, KEY)
@@ -104,7 +104,7 @@ final class IndexBacklog {
         return pages;
     }
 
-    /** Makes a write that may leave its last block unindexed. */
+    /** Runs a write that may leave its last block unindexed. */
     void commit(Supplier<Optional<Entry>> write) {
         exclusively(() -> {
             writeWaiting();
@@ -120,13 +120,13 @@ final class IndexBacklog {
 
     /** Returns when every block that was visible before the call is indexed. */
     void catchUp() {
-        // A commit may read the index itself, which it has brought up to date.
+        // A commit may read the index, which it has already brought up to date.
         if (isBehind && !Thread.holdsLock(this)) {
             exclusively(this::writeWaiting);
         }
     }
 
-    /** As {@link RowReads#asOfNow}, at a moment when the index is complete. */
+    /** Like {@link RowReads#asOfNow}, on a snapshot in which the index is complete. */
     <T> T whenIndexed(RowReads rows, Function<RowReads, T> question) {
         Optional<T> answer = Optional.empty();
         while (answer.isEmpty()) {
@@ -155,7 +155,7 @@ final class IndexBacklog {
         });
     }
 
-    /** The database first: readers come here while they keep it open, and a close that waits lets no new one in. */
+    /** Takes the database lock first: readers arrive holding it, and a pending close admits no new holder. */
     private void exclusively(Runnable work) {
         database.whileOpen(() -> {
             synchronized (this) {

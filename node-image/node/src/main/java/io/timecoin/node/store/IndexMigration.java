@@ -15,34 +15,31 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Moves the index and the finality certificates of format 1 to format 2 while the node runs. Each step is one atomic write
- * that also stores how far it came, so a kill loses nothing, and readers look in both places meanwhile.
+ * Migrates the index and the finality certificates from format 1 to format 2 while the node runs. Each step is one
+ * atomic write that includes its progress, so a crash loses nothing. Meanwhile, readers check both formats.
  *
- * <ol>
- *   <li>The blocks of format 1 are indexed again, and their certificates go into pages.
- *   <li>Of pruned blocks, only what {@link Pruning} keeps is taken over.
- *   <li>The old index is deleted.
- * </ol>
+ * <p>It first reindexes the format 1 blocks and moves their certificates into pages. For pruned blocks, it then copies
+ * only the rows that {@link Pruning} keeps. Finally it deletes the old index.
  */
 final class IndexMigration {
-    /** The last height that was written in format 1. It is there until the migration has ended. */
+    /** Key of the last height written in format 1; present until the migration ends. */
     private static final Bytes LAST = Bytes.utf8("migration-last");
 
-    /** The place of the next transaction to index. */
+    /** Key of the location of the next transaction to index. */
     private static final Bytes NEXT = Bytes.utf8("migration-next");
 
-    /** The txid at which the search for pruned transactions goes on. */
+    /** Key of the txid at which the scan for pruned transactions resumes. */
     private static final Bytes NEXT_PRUNED = Bytes.utf8("migration-next-pruned");
 
-    /** Above every key of the old index. */
+    /** Sorts after every key of the old index. */
     private static final Bytes END = Bytes.fromHex("ff".repeat(64));
 
-    /** Transactions in a step. With 100 masternodes, their certificates take 15 MB on disk. */
+    /** Transactions per step. With 100 masternodes, their certificates take 15 MB on disk. */
     private static final int STEP = 8 * CertificatePage.CAPACITY;
 
     /**
-     * The step to format 2, which only notes what there is to do. It waits for rule set 3, which 1.0.0 cannot follow, so it does
-     * not shorten the time for a rollback. Stores that no operator finalizes move on too.
+     * The migration to format 2, which only records the work to do. It waits for rule set 3, which 1.0.0 cannot follow,
+     * so it does not shorten the rollback window. Stores that no operator finalizes also migrate.
      */
     static final Formats.Migration BEGIN =
             new Formats.Migration() {
@@ -82,7 +79,7 @@ final class IndexMigration {
         return rows.get(Column.META, LAST).isPresent();
     }
 
-    /** Takes the next step of a migration that is under way. */
+    /** Runs the next step of a migration in progress. */
     void step() {
         long last = StoreCodec.toHeight(rows.get(Column.META, LAST).orElseThrow());
         TransactionPlace next =
@@ -108,7 +105,7 @@ final class IndexMigration {
         }
     }
 
-    /** This place, or the next one whose block is not pruned. */
+    /** Returns this location, or the next one whose block is not pruned. */
     private TransactionPlace kept(TransactionPlace place) {
         return isPruned(place) ? new TransactionPlace(store.lowest(), 0) : place;
     }

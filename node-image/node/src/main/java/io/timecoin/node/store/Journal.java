@@ -17,14 +17,14 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks, transactions and certificates of recent payments that are in no block yet. They are in memory, and on disk as one
- * row of {@link JournalEntry entries} for each write, from which a start restores them. Most are decided by a block within
- * moments and never get rows of their own; {@link JournalWrites} evicts the others.
+ * Holds the locks, transactions and certificates of recent payments that are not in a block yet. They are in memory,
+ * and on disk as one row of {@link JournalEntry entries} per write, which is replayed at startup. Most are soon
+ * included in a block and never get their own rows; {@link JournalWrites} evicts the rest.
  *
- * <p>One thread applies entries, and any may read.
+ * <p>One thread applies entries; any thread may read.
  */
 final class Journal {
-    /** Rows that a start reads at once. */
+    /** Rows per read at startup. */
     private static final int PAGE = 256;
 
     private final SequencedMap<OutPoint, Held<OutputLock>> locks = new LinkedHashMap<>();
@@ -38,13 +38,13 @@ final class Journal {
     /** A value with the row that holds it. Each map has the oldest row first. */
     private record Held<T>(T value, long row) {}
 
-    /** What the oldest rows held, and no block has decided. */
+    /** The contents of the oldest rows that no block has decided. */
     record Evicted(
             Map<OutPoint, OutputLock> locks,
             Map<Hash, Transaction> transactions,
             Map<Hash, FinalityCertificate> certificates,
             Map<Hash, Long> pages) {
-        /** The locks and transactions as rows of their own. */
+        /** Returns the locks and transactions as individual rows. */
         List<StoreFiles.Promise> promises() {
             List<StoreFiles.Promise> rows = new ArrayList<>();
             locks.forEach((outpoint, lock) ->
@@ -61,7 +61,7 @@ final class Journal {
 
     private Journal() {}
 
-    /** @throws StoreRefused if a row is damaged */
+    /** Replays the journal's rows; throws {@link StoreRefused} if one is damaged. */
     static Journal read(Path directory, RowReads rows) {
         Journal journal = new Journal();
         rows.pages(Column.JOURNAL, PAGE)
@@ -79,7 +79,7 @@ final class Journal {
         return journal;
     }
 
-    /** @param row that holds the entry, not below {@link #lastRow} */
+    /** Applies an entry of the given row, which must not be below {@link #lastRow}. */
     synchronized void apply(JournalEntry entry, long row) {
         lastRow = row;
         switch (entry) {
@@ -127,7 +127,7 @@ final class Journal {
         }
     }
 
-    /** Forgets what the rows below this one hold, and returns it. */
+    /** Removes and returns the contents of the rows below this one. */
     synchronized Evicted evictBelow(long row) {
         Evicted evicted =
                 new Evicted(
@@ -148,7 +148,7 @@ final class Journal {
         return taken;
     }
 
-    /** The oldest row that still holds anything; those below it are not needed. */
+    /** Returns the oldest row with live entries; the rows below it can be deleted. */
     synchronized long oldestRow() {
         long ofPayments = Math.min(oldestRow(locks), oldestRow(transactions));
         long ofCertificates = Math.min(oldestRow(unsealed), oldestRow(pages));
@@ -159,7 +159,7 @@ final class Journal {
         return map.isEmpty() ? Long.MAX_VALUE : map.firstEntry().getValue().row();
     }
 
-    /** Notes that the rows below {@link #oldestRow} are deleted, and returns the row below which they were before. */
+    /** Records that the rows below {@link #oldestRow} are deleted, and returns the previous such bound. */
     synchronized long trim() {
         long before = deletedBelow;
         deletedBelow = oldestRow();
@@ -170,7 +170,7 @@ final class Journal {
         return lastRow;
     }
 
-    /** Of the transactions, in binary form. */
+    /** Returns the serialized size of the transactions. */
     synchronized long transactionBytes() {
         return transactionBytes;
     }
@@ -183,7 +183,7 @@ final class Journal {
         return valueOf(transactions.get(txid));
     }
 
-    /** The oldest first. */
+    /** Returns the transactions, oldest first. */
     synchronized List<Transaction> transactions() {
         return transactions.values().stream().map(Held::value).toList();
     }

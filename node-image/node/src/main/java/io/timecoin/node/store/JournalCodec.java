@@ -10,7 +10,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import java.util.List;
 
-/** The binary form of a row of the journal: each entry after a byte for its kind. */
+/** Encodes and decodes a journal row: a list of entries, each preceded by a type byte. */
 final class JournalCodec {
     private static final int LOCKED = 0;
     private static final int CONTESTED = 1;
@@ -46,7 +46,7 @@ final class JournalCodec {
         return out.raw(outpoint.txid().bytes()).u32(outpoint.vout());
     }
 
-    /** @throws IllegalArgumentException for anything but the exact image */
+    /** Decodes a row; throws {@link IllegalArgumentException} if it is malformed. */
     static List<JournalEntry> decode(Bytes image) {
         BincodeReader in = new BincodeReader(image);
         List<JournalEntry> entries = in.list(Long.BYTES, () -> read(in));

@@ -6,28 +6,28 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import java.util.List;
 
-/** One change to what a node keeps about payments that are in no block yet. A row of the {@link Journal} is a list of them. */
+/** Records one change to the state of pending payments. A {@link Journal} row is a list of these entries. */
 sealed interface JournalEntry {
     /**
-     * Every input of the transaction is locked for it.
+     * Every input of the transaction is locked to it.
      *
-     * @param lockedAt seconds since 1970
+     * @param lockedAt Unix time in seconds
      */
     record Locked(Transaction transaction, long lockedAt) implements JournalEntry {}
 
     /**
-     * The output is locked for no transaction at all.
+     * The output is locked against every transaction.
      *
-     * @param lockedAt seconds since 1970
+     * @param lockedAt Unix time in seconds
      */
     record Contested(OutPoint outpoint, long lockedAt) implements JournalEntry {}
 
-    /** Certificates that are in no page yet, at most as many as one holds. */
+    /** Certificates that are not in a page yet, at most one page's worth. */
     record Certified(List<FinalityCertificate> certificates) implements JournalEntry {}
 
-    /** The certificates of these transactions are in a page now. */
+    /** The certificates of these transactions were written to a page. */
     record Sealed(long page, List<Hash> txids) implements JournalEntry {}
 
-    /** A block carries these transactions and spends these outputs. */
+    /** A block includes these transactions and spends these outputs. */
     record Decided(List<Hash> txids, List<OutPoint> spent) implements JournalEntry {}
 }

@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * What one atomic write does to the {@link Journal}: it adds a row, seals certificates into pages, deletes the rows that blocks
- * have decided, and evicts what stays undecided to rows of its own.
+ * Applies one atomic write to the {@link Journal}: adds a row, seals certificates into pages, deletes the rows that
+ * blocks have decided, and evicts payments that stay undecided to individual rows.
  */
 final class JournalWrites {
-    /** Blocks after which a payment is evicted. The mempool holds the payments of two. */
+    /** Age in blocks at which a payment is evicted. The mempool holds two blocks' worth of payments. */
     static final int MAX_AGE = 4;
 
-    /** Bytes of transactions above which the oldest are evicted: three full blocks. */
+    /** Transaction bytes above which the oldest are evicted: three full blocks. */
     static final long MAX_BYTES = 12_000_000;
 
-    /** Certificates of one write that get a page at once, and so are not written twice. Fewer would share too few signatures. */
+    /** Certificates in one write that get a page at once, saving a rewrite. Fewer would share too few signatures. */
     static final int OWN_PAGE = 32;
 
     private final Journal journal;
@@ -43,7 +43,7 @@ final class JournalWrites {
     /** The certificates of this write's pages, which cannot be read back yet. */
     private final Map<Hash, FinalityCertificate> sealed = new HashMap<>();
 
-    /** @param awaited the height above the head before the write */
+    /** Starts a write; {@code awaited} is the height of the next block before the write. */
     JournalWrites(
             Journal journal,
             CertificatePages pages,
@@ -102,7 +102,7 @@ final class JournalWrites {
         deleteIfPresent(Column.PENDING, txids);
     }
 
-    /** These rows are rare, and to look for one costs less than to delete one. */
+    /** Deletes only existing rows: they are rare, and a lookup costs less than a delete. */
     private void deleteIfPresent(Column column, Collection<Hash> txids) {
         if (!rows.isSurelyEmpty(column)) {
             rows.getAll(column, txids.stream().map(Hash::bytes).toList())
@@ -110,7 +110,7 @@ final class JournalWrites {
         }
     }
 
-    /** Fills pages while at least so many certificates are in none. */
+    /** Fills pages while at least this many certificates are unsealed. */
     private void seal(int least) {
         List<FinalityCertificate> kept = List.copyOf(certified.values());
         certified.clear();
@@ -136,7 +136,7 @@ final class JournalWrites {
                         page.stream().map(FinalityCertificate::txid).toList()));
     }
 
-    /** Ends the write. */
+    /** Completes the write. */
     void finish() {
         seal(CertificatePage.CAPACITY);
         if (!entries.isEmpty()) {
@@ -148,7 +148,7 @@ final class JournalWrites {
         }
         long deletedBelow = journal.trim();
         if (journal.oldestRow() > deletedBelow) {
-            // Ranges that overlapped would cost RocksDB quadratic time.
+            // Overlapping range deletes would cost RocksDB quadratic time.
             writes.deleteRange(
                     Column.JOURNAL,
                     StoreCodec.key(deletedBelow),
@@ -156,7 +156,7 @@ final class JournalWrites {
         }
     }
 
-    /** Ends the write with everything in rows of its own, where format 1 has it. */
+    /** Completes the write by moving everything to individual rows, as format 1 requires. */
     void evictAll() {
         evictBelow(Long.MAX_VALUE);
     }
@@ -175,12 +175,12 @@ final class JournalWrites {
                                 .ifPresent(this::putWhole));
     }
 
-    /** Gives a certificate a row of its own. */
+    /** Stores a certificate in its own row. */
     void putWhole(FinalityCertificate certificate) {
         writes.put(Column.FINALITY, certificate.txid().bytes(), certificate.toBytes());
     }
 
-    /** Moves everything out of the journal of a database that nobody else uses. */
+    /** Evicts the whole journal of a database that nothing else is using. */
     static void empty(Path directory, Database database) {
         RowReads rows = database.rows();
         Journal journal = Journal.read(directory, rows);

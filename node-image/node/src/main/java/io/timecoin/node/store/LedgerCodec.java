@@ -14,8 +14,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The binary form of what is kept about transactions and outputs. Readers throw {@link IllegalArgumentException} for
- * anything but the exact image.
+ * Encodes and decodes the keys and values of transactions and outputs. Decoders throw {@link IllegalArgumentException}
+ * on malformed input.
  */
 final class LedgerCodec {
     private static final int OUT_POINT_BYTES = Hash.LENGTH + Integer.BYTES;
@@ -25,9 +25,9 @@ final class LedgerCodec {
     private LedgerCodec() {}
 
     /**
-     * The length of a script before it keeps the keys of one owner apart from those of all others.
+     * Returns an owner's key prefix. The leading script length keeps the keys of different owners apart.
      *
-     * @param scriptPubkey of an output or of a plain payment to the owner, which is the same but for collateral
+     * @param scriptPubkey the script of an output, or of a plain payment to its owner; they differ only for collateral
      */
     static Bytes ownerPrefix(Bytes scriptPubkey) {
         Bytes script = OutputOwner.account(scriptPubkey);
@@ -35,12 +35,12 @@ final class LedgerCodec {
         return Bytes.of(length.array()).concat(script);
     }
 
-    /** @param outpoint in bincode */
+    /** Returns the owner index key of a bincode-encoded outpoint. */
     static Bytes ownerKey(Bytes scriptPubkey, Bytes outpoint) {
         return ownerPrefix(scriptPubkey).concat(outpoint);
     }
 
-    /** The least key above another. */
+    /** Returns the smallest key that sorts after the given one. */
     static Bytes after(Bytes key) {
         return key.concat(Bytes.of((byte) 0));
     }
@@ -50,7 +50,7 @@ final class LedgerCodec {
         return Bincode.decodeOutPoint(tail(ownerKey, OUT_POINT_BYTES));
     }
 
-    /** Sorts as the places in the chain do. */
+    /** Encodes a location so that keys sort in chain order. */
     static Bytes place(TransactionPlace place) {
         return Bytes.of(
                 ByteBuffer.allocate(PLACE_BYTES)
@@ -67,7 +67,7 @@ final class LedgerCodec {
         return new TransactionPlace(in.getLong(), in.getInt());
     }
 
-    /** The place at the end of a key of an owner's history. */
+    /** Returns the location at the end of a history key. */
     static TransactionPlace placeOf(Bytes historyKey) {
         return toPlace(tail(historyKey, PLACE_BYTES));
     }

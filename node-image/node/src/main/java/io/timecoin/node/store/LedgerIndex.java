@@ -13,61 +13,59 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What the committed chain says of transactions and outputs. */
+/** Answers queries about the transactions and outputs of the committed chain. */
 public interface LedgerIndex {
     /**
-     * Answers a question from the chain as it is now, whatever blocks come meanwhile.
+     * Runs a query on a consistent snapshot of the chain, which later blocks do not affect.
      *
-     * @throws IllegalStateException if the node stops before there is an answer
+     * @throws IllegalStateException if the node stops before the query completes
      */
     <T> T asOfNow(Function<LedgerIndex, T> question);
 
-    /** An output that is unspent after the head. */
+    /** Finds an output in the UTXO set. */
     Optional<Utxo> find(OutPoint outpoint);
 
     /**
-     * The unspent outputs that go to a script, in the order of their outpoints.
+     * Returns the UTXOs that pay to a script, ordered by outpoint.
      *
-     * @param after the last one of the page before
+     * @param after the last entry of the previous page
      */
     List<Utxo> outputsOf(Bytes script, Optional<OutPoint> after, int limit);
 
-    /**
-     * All unspent outputs in short, as of one moment. It reads every one of them: seconds, where there are a million.
-     */
+    /** Summarizes a snapshot of the UTXO set. Reads every output, which takes seconds for a million. */
     OutputSet outputSet();
 
-    /** Where a transaction stands in the chain, if it does. */
+    /** Returns a transaction's location in the chain, if it is in a block. */
     Optional<TransactionPlace> place(Hash txid);
 
     /**
-     * The transactions that paid to a script or spent from it, newest first. Pruned blocks are left out.
+     * Returns the transactions that paid to a script or spent from it, newest first, excluding pruned blocks.
      *
-     * @param before the last one of the page before
+     * @param before the last entry of the previous page
      */
     List<TransactionPlace> history(Bytes script, Optional<TransactionPlace> before, int limit);
 
     /**
-     * As {@link #history}, oldest first.
+     * Like {@link #history}, oldest first.
      *
-     * @param after the last one of the page before
+     * @param after the last entry of the previous page
      */
     List<TransactionPlace> historyAfter(Bytes script, Optional<TransactionPlace> after, int limit);
 
-    /** The transaction for which this node has locked an output. */
+    /** Returns this node's lock on an output. */
     Optional<OutputLock> lock(OutPoint outpoint);
 
-    /** By what an output was spent, if a block spends it. */
+    /** Returns the transaction and block that spent an output, if any. */
     Optional<UtxoState> spent(OutPoint outpoint);
 
     /** The outputs that a block spent, in order. */
     List<Utxo> spentBy(long height);
 
-    /** As {@link #spentBy}, by outpoint. */
+    /** Like {@link #spentBy}, keyed by outpoint. */
     default Map<OutPoint, Utxo> spentOutputs(long height) {
         return spentBy(height).stream().collect(Collectors.toMap(Utxo::outpoint, utxo -> utxo));
     }
 
-    /** The certificate of a transaction, also of those in blocks that are not pruned. */
+    /** Returns the finality certificate of a transaction that is pending or in an unpruned block. */
     Optional<FinalityCertificate> certificate(Hash txid);
 }

@@ -26,19 +26,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reads what is kept about transactions and outputs. Any thread may use it; what it tells is as of the last write.
- * Where two places may hold an answer, it reads the one that rows move from first.
+ * Reads transactions and outputs as of the last write. Thread-safe: when rows move between two locations, it reads the
+ * source before the destination.
  *
- * <p>Every method throws {@link StoreRefused} when the data cannot be used any more.
+ * <p>Every method throws {@link StoreRefused} if the store is unusable.
  */
 public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore {
-    /** The number of the set of masternodes up to which the locks of others are taken over. */
+    /** Key of the number of the latest masternode set for which the other nodes' locks were adopted. */
     static final Bytes ADOPTED = Bytes.utf8("adopted-set");
 
-    /** Kept beside the consensus record, so that it survives a reset and stays out of backups. */
+    /** Stored with the consensus record, so that it survives a reset and stays out of backups. */
     static final Bytes ABSTAINS = Bytes.utf8("abstains-through");
 
-    /** Kept beside the consensus record, for the same reasons. */
+    /** Stored with the consensus record, for the same reasons. */
     static final Bytes RECOVERY = Bytes.utf8("recovery");
 
     /** Outputs read at once, a few hundred bytes each. */
@@ -103,7 +103,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 .toList();
     }
 
-    /** The accumulator of all unspent outputs, from the outputs themselves. */
+    /** Computes the accumulator by reading the whole UTXO set. */
     UtxoAccumulator accumulator() {
         return pages().map(Accumulation::of).reduce(UtxoAccumulator.EMPTY, UtxoAccumulator::plus);
     }
@@ -192,7 +192,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return new OwnerHistory(rows, List.of(oldIndex, index()), script, lowest());
     }
 
-    /** The lowest height above the first block whose block is kept. */
+    /** Returns the lowest height above genesis whose block is stored. */
     long lowest() {
         return read(
                         Column.META,
@@ -272,7 +272,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 : wholeCertificate(txid);
     }
 
-    /** A certificate that has a row of its own. */
+    /** Returns a certificate that is stored in its own row. */
     Optional<FinalityCertificate> wholeCertificate(Hash txid) {
         return read(
                 Column.FINALITY,
@@ -303,7 +303,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return reported.next(awaited, after);
     }
 
-    /** The pending transactions that have rows of their own. */
+    /** Returns the pending transactions that were evicted from the journal to their own rows. */
     Stream<Transaction> evicted() {
         return rows.pages(Column.PENDING, PENDING_AT_ONCE)
                 .flatMap(List::stream)
@@ -352,7 +352,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 .orElse(0L);
     }
 
-    /** What this node has declared, signed and completed in recoveries. */
+    /** Returns this node's declarations, signatures and completed recoveries. */
     public RecoveryState recovery() {
         return read(
                         Column.CONSENSUS,

@@ -15,21 +15,20 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Indexes blocks that come from the top down below those of a store that began without them. Who owned what a
- * transaction spent is known only when the block comes that created it, so that is noted then. What is indexed already
- * stays the same.
+ * Indexes backfilled blocks, which arrive in descending order below the store's lowest block. The owner of a spent
+ * output is known only when the block that created it arrives, and is recorded then. Existing index rows do not change.
  */
 final class OldBlockWrites {
     private final TransactionIndex index;
     private final RowWrites writes;
     private final LedgerStore money;
 
-    /** What this batch adds, which cannot be read back yet. */
+    /** The rows that this batch adds, which cannot be read back yet. */
     private final Map<OutPoint, Spender> spenders = new HashMap<>();
 
     private final Map<Long, Set<Utxo>> undo = new HashMap<>();
 
-    /** @param txid asked for only by an index that stores it */
+    /** A spending transaction. Only an index that stores the txid asks for it. */
     private record Spender(TransactionPlace place, Supplier<Hash> txid) {}
 
     OldBlockWrites(TransactionIndex index, RowWrites writes, LedgerStore money) {
@@ -38,7 +37,7 @@ final class OldBlockWrites {
         this.money = money;
     }
 
-    /** The next block below. */
+    /** Indexes the next lower block. */
     void put(Block block) {
         List<Transaction> transactions = block.transactions();
         for (int at = 0; at < transactions.size(); at++) {
@@ -51,7 +50,7 @@ final class OldBlockWrites {
         putOutputs(block);
     }
 
-    /** Notes the outputs of a block that is indexed itself: the blocks above it have come. */
+    /** Indexes the outputs of a block whose transactions, and those of all higher blocks, are indexed. */
     void putOutputs(Block block) {
         for (int at = 0; at < block.transactions().size(); at++) {
             Transaction transaction = block.transactions().get(at);
@@ -63,7 +62,7 @@ final class OldBlockWrites {
         }
     }
 
-    /** Ends the batch: an earlier block may have been spent from by many in it. */
+    /** Writes the undo data last, because several blocks of the batch may add to the same row. */
     void finish() {
         undo.forEach((height, spent) ->
                 writes.put(

@@ -3,11 +3,11 @@ package io.timecoin.node.store;
 import io.timecoin.node.crypto.Hash;
 
 /**
- * All unspent outputs after a block, in short.
+ * Summarizes the UTXO set after a block.
  *
- * @param block hash of the block
- * @param outputs how many there are
- * @param value of all together, in units of 10^-8 TIME
- * @param hash as protocol v1 computes it (protocol.md, Blocks)
+ * @param block the block's hash
+ * @param outputs the number of UTXOs
+ * @param value their total value, in units of 10^-8 TIME
+ * @param hash the UTXO set hash of protocol v1 (protocol.md, Blocks)
  */
 public record OutputSet(long height, Hash block, long outputs, long value, Hash hash) {}

@@ -8,10 +8,10 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * The places of the transactions that paid to a script or spent from it, in the blocks that a node has.
+ * Lists the locations of the transactions that paid to a script or spent from it, in the stored blocks.
  *
- * @param indexes which hold parts of it during a migration
- * @param lowest the lowest height above the first block whose block is kept; format 1 has rows below it
+ * @param indexes the indexes to merge, since each holds a part during a migration
+ * @param lowest the lowest height above genesis whose block is stored; format 1 has rows below it
  */
 record OwnerHistory(RowReads rows, List<TransactionIndex> indexes, Bytes script, long lowest) {
     private static final TransactionPlace LAST = new TransactionPlace(Long.MAX_VALUE, -1);
@@ -56,7 +56,7 @@ record OwnerHistory(RowReads rows, List<TransactionIndex> indexes, Bytes script,
                 .limit(limit);
     }
 
-    /** @param scan reads the owner's rows of one index, by their column and prefix */
+    /** Merges all indexes; {@code scan} reads the owner's rows of one index by column and prefix. */
     private Stream<TransactionPlace> ofAllIndexes(
             BiFunction<Column, Bytes, List<Database.Row>> scan) {
         return indexes.stream()

@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The outputs that were unspent after a block: those of the head, with what the blocks above did undone. They come in
- * pages, in the order of their binary outpoints; only what the blocks above spent and created is held.
+ * Reconstructs the UTXO set at an earlier height by undoing the blocks above it. It returns pages ordered by encoded
+ * outpoint, and holds in memory only the outputs that those blocks spent and created.
  */
 final class PastOutputs {
     private final LedgerStore money;
     private final Set<OutPoint> createdLater = new TreeSet<>();
 
-    /** By the binary outpoint, which is how they are stored. */
+    /** Keyed by encoded outpoint, the order of the store. */
     private final TreeMap<Bytes, Utxo> spentLater = new TreeMap<>();
 
     private Bytes from = Bytes.EMPTY;
@@ -58,7 +58,7 @@ final class PastOutputs {
         }
     }
 
-    /** About which part of all outputs comes before one: they are in the order of their hashes. */
+    /** Estimates the fraction of the UTXO set that precedes an output, since outputs are ordered by hash. */
     static double partUpTo(Utxo output) {
         return Byte.toUnsignedInt(output.outpoint().txid().bytes().toArray()[0]) / 256.0;
     }
@@ -80,7 +80,7 @@ final class PastOutputs {
         return page;
     }
 
-    /** A page of the store, and what was spent later between its outputs. */
+    /** Merges a stored page with the outputs in its key range that were spent later. */
     private Collection<Utxo> withSpentLater(List<Utxo> stored, Bytes last) {
         Map<Bytes, Utxo> spent = spentLater.headMap(last);
         if (spent.isEmpty()) {

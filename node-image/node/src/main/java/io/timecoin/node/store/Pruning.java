@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Deletes old blocks with their index rows, undo data and finality certificates. What stays grows only with the coins, apart
- * from the commit certificates: a transaction keeps its place while it has an unspent output, whose confirmations that gives.
+ * Deletes old blocks with their index rows, undo data and finality certificates. Besides commit certificates, only the
+ * UTXO set grows: a transaction with an unspent output keeps its location, to compute confirmations.
  */
 final class Pruning {
-    /** Transactions after which a step ends with the block that it is in: about 20 ms. */
+    /** A step ends with the block in which it reaches this many transactions, after about 20 ms. */
     private static final int STEP = 1_000;
 
     private final ChainStore store;
@@ -29,7 +29,7 @@ final class Pruning {
         this.money = store.money();
     }
 
-    /** Deletes the lowest blocks in one atomic write, none from this height on. */
+    /** Deletes the lowest blocks below the limit in one atomic write. */
     void step(long limit) {
         boolean prunesIndex = Formats.hasJournal(store.format());
         database.write(writes -> {
@@ -73,8 +73,8 @@ final class Pruning {
     }
 
     /**
-     * Deletes the transactions that lost against a block after their lock was contested or replaced. Only the index tells that
-     * they are decided, and without it they would return in lock reports.
+     * Deletes pending transactions that lost to a block after their lock was contested or replaced. Only the index
+     * shows that they are decided; without it they would reappear in lock reports.
      */
     static void deleteDecided(RowWrites writes, LedgerStore money) {
         money.evicted()
@@ -82,7 +82,7 @@ final class Pruning {
                 .forEach(transaction -> writes.delete(Column.PENDING, transaction.txid().bytes()));
     }
 
-    /** A page serves the blocks of its own height and of the few after it. */
+    /** Deletes pages with a lag, because a page also serves the few blocks after its own height. */
     private void deletePages(RowWrites writes, long from, long below) {
         for (long height = from; height < below; height++) {
             long first = RowNumbers.first(height - JournalWrites.MAX_AGE);

@@ -18,17 +18,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes everything anew that follows from the blocks, masternodes too, and compares the state after each with what its
- * certificate says (consensus.md, Faults): never is a state taken from anywhere else.
+ * Rebuilds all state derived from the blocks, including the membership, and checks the UTXO digest after each block
+ * against its certificate (consensus.md, Faults). State is never taken from any other source.
  */
 final class Rebuild {
-    /** Blocks written at once. */
+    /** Blocks per write batch. */
     private static final int BATCH_BLOCKS = 200;
 
-    /** Bytes of transactions that end a batch earlier: with their outputs they take some ten times as much heap. */
+    /** Transaction bytes that end a batch early: with their outputs they take about ten times as much heap. */
     private static final long BATCH_BYTES = 1L << 20;
 
-    /** Pages of certificates read at once, of up to a megabyte each. */
+    /** Certificate pages per read, up to a megabyte each. */
     private static final int PAGES = 16;
 
     private final Path directory;
@@ -39,7 +39,7 @@ final class Rebuild {
     private UtxoAccumulator accumulator = UtxoAccumulator.EMPTY;
     private Membership membership;
 
-    /** @param membership the masternodes after the block, where it changes anything about them */
+    /** A replayed block, with the new membership if the block changes it. */
     private record Step(Block block, List<UtxoChange> changes, Optional<Membership> membership) {}
 
     Rebuild(Path directory, Database database, ChainStore store, Genesis genesis) {
@@ -51,7 +51,7 @@ final class Rebuild {
         this.unspent = new UtxoOverlay(store.money());
     }
 
-    /** Goes through all blocks up to the head. What is there counts for nothing until that is done. */
+    /** Replays all blocks up to the head. The derived data is marked as incomplete until that has finished. */
     void run(ChainState head) {
         database.write(writes -> {
             writes.delete(Column.META, ChainStore.INDEXED);
@@ -80,7 +80,7 @@ final class Rebuild {
         });
     }
 
-    /** Certificates do not follow from blocks and have stayed; the new index has to lead to them again. */
+    /** Links the new index to the certificate pages, which cannot be derived from blocks and were kept. */
     private void linkCertificates(List<Database.Row> pages) {
         CompactIndex index = new CompactIndex(directory, database.rows());
         database.write(writes -> {

@@ -12,17 +12,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The rows of {@link Column#REPORTED}: each payment by its txid, and an index by the parent that it awaits. */
+/** Reads and writes {@link Column#REPORTED}: payments by txid, and an index by the parent that each awaits. */
 record ReportedRows(Path directory, RowReads rows) {
-    /** Then the txid; to the transaction, its reporter and its awaited parent. */
+    /** Key prefix, followed by the txid. The value is the transaction, its reporter and its awaited parent. */
     private static final Bytes PAYMENT = Bytes.of((byte) 0);
 
-    /** Then the awaited parent and the txid; to nothing. */
+    /** Key prefix, followed by the awaited parent and the txid. The value is empty. */
     private static final Bytes BY_PARENT = Bytes.of((byte) 1);
 
     private static final Bytes END = Bytes.of((byte) 2);
 
-    /** Above every txid. */
+    /** Sorts after every txid. */
     private static final Bytes LAST_TXID = Bytes.fromHex("ff".repeat(Hash.LENGTH + 1));
 
     static void put(RowWrites writes, ReportedPayment payment) {
@@ -61,7 +61,7 @@ record ReportedRows(Path directory, RowReads rows) {
                 BY_PARENT.concat(awaited.bytes()).concat(LAST_TXID));
     }
 
-    /** Read one at a time, as the stream is consumed. */
+    /** Streams all payments, reading each one lazily. */
     Stream<ReportedPayment> all() {
         return Stream.iterate(
                         firstTxid(PAYMENT, BY_PARENT),

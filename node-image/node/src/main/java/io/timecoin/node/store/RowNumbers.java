@@ -2,18 +2,18 @@ package io.timecoin.node.store;
 
 import io.timecoin.node.crypto.Bytes;
 
-/** Numbers for the rows of the journal and the pages of certificates. They ascend, and tell the height of their time. */
+/** Assigns ascending numbers to journal rows and certificate pages. The high bits hold the block height. */
 final class RowNumbers {
     private static final int BITS_PER_HEIGHT = 24;
 
     private RowNumbers() {}
 
-    /** The first number while the block of this height is awaited. */
+    /** Returns the first number to use while this height is the next block. */
     static long first(long height) {
         return Math.max(0, height) << BITS_PER_HEIGHT;
     }
 
-    /** The number after another one, while the block of this height is awaited. */
+    /** Returns the number that follows {@code last} while this height is the next block. */
     static long after(long last, long height) {
         return Math.max(last + 1, first(height));
     }

@@ -18,8 +18,8 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
 /**
- * Reads rows of a {@link Database}: as they are at each call, or as all of them were at one moment. A column that is not
- * there, since the data are only read and of a version before it, has none.
+ * Reads rows of a {@link Database}, either the latest ones or from a snapshot. A column that is missing from a
+ * read-only database of an older version is treated as empty.
  */
 final class RowReads {
     private final Database database;
@@ -28,7 +28,7 @@ final class RowReads {
     private final ReadOptions options;
     private final boolean oneMoment;
 
-    /** @param options with the moment, if it is one */
+    /** Creates a reader, which reads from a snapshot if the options have one. */
     RowReads(Database database, RocksDB rocks, SparseKeys sparseKeys, ReadOptions options) {
         this.database = database;
         this.rocks = rocks;
@@ -38,8 +38,8 @@ final class RowReads {
     }
 
     /**
-     * Answers a question from the rows as they are now, whatever is written meanwhile. It is given up when the database is
-     * to close.
+     * Runs a query on a consistent snapshot, which later writes do not affect. The query is aborted if the database is
+     * closing.
      */
     <T> T asOfNow(Function<RowReads, T> question) {
         return oneMoment ? question.apply(this) : database.asOfNow(question);
@@ -49,7 +49,7 @@ final class RowReads {
         return oneMoment || sparseKeys.mayHave(column, key, this);
     }
 
-    /** True only if a column that the journal evicts to has no row. It saves making the key. */
+    /** Returns true only if a journal eviction column is empty, which saves encoding a key. */
     boolean isSurelyEmpty(Column column) {
         return !oneMoment && sparseKeys.isSurelyEmpty(column, this);
     }
@@ -63,7 +63,7 @@ final class RowReads {
                 .map(Bytes::of);
     }
 
-    /** The rows of those keys that are there, in one call. */
+    /** Reads the existing rows for these keys with one multi-get. */
     List<Row> getAll(Column column, List<Bytes> asked) {
         List<Bytes> keys = asked.stream().filter(key -> mayHave(column, key)).toList();
         if (keys.isEmpty()) {
@@ -87,10 +87,10 @@ final class RowReads {
     }
 
     /**
-     * Rows in ascending order.
+     * Returns rows in ascending order.
      *
-     * @param prefix of the keys wanted
-     * @param from the first one, or where it would stand
+     * @param prefix the key prefix to match
+     * @param from the inclusive start key, which need not exist
      */
     List<Row> scan(Column column, Bytes prefix, Bytes from, int limit) {
         return iterate(
@@ -109,7 +109,7 @@ final class RowReads {
                 page -> scan(column, Bytes.EMPTY, LedgerCodec.after(page.getLast().key()), size));
     }
 
-    /** The keys from the first one to before the second. It passes over no deleted rows beyond them. */
+    /** Returns the keys in {@code [from, to)}, without scanning the tombstones beyond that range. */
     List<Bytes> keys(Column column, Bytes from, Bytes to, int limit) {
         return in(
                         column,
@@ -164,7 +164,7 @@ final class RowReads {
                         family -> {
                             try (RocksIterator rows = rocks.newIterator(family, options)) {
                                 List<Row> found = use.apply(rows);
-                                // A damaged entry ends the iteration as if there were no more.
+                                // A corrupt entry ends the iteration silently.
                                 rows.status();
                                 return found;
                             }

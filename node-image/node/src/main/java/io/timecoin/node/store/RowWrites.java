@@ -7,14 +7,14 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** The writes of one batch of a {@link Database}, in order. */
+/** Collects the writes of one {@link Database} batch, in order. */
 final class RowWrites {
     private final Path directory;
     private final WriteBatch batch;
     private final Function<Column, ColumnFamilyHandle> families;
     private final SparseKeys sparseKeys;
 
-    /** @param directory of the database, for errors */
+    /** Wraps a batch; the database directory is used in error messages. */
     RowWrites(
             Path directory,
             WriteBatch batch,
@@ -43,7 +43,7 @@ final class RowWrites {
         }
     }
 
-    /** From the first key to before the second. */
+    /** Deletes the keys in {@code [from, to)}. */
     void deleteRange(Column column, Bytes from, Bytes to) {
         try {
             batch.deleteRange(families.apply(column), from.toArray(), to.toArray());

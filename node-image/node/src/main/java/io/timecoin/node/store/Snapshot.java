@@ -20,31 +20,31 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * The unspent outputs after one block as a file, with what proves them: a node that begins with one follows the chain
- * within seconds and fetches the blocks below while it does. Nothing in the file is believed (consensus.md, Faults).
+ * Exports, verifies and restores snapshots: files with the UTXO set after one block and its proof. A node restored from
+ * one follows the chain within seconds and backfills older blocks. The file is untrusted (consensus.md, Faults).
  *
- * <p>The {@code progress} of each method hears which part of the outputs is done, from 0 to 1.
+ * <p>Each method's {@code progress} callback receives the fraction of outputs processed, from 0 to 1.
  */
 public final class Snapshot {
-    /** Outputs in work at once, a few hundred bytes each. */
+    /** Outputs per batch, a few hundred bytes each. */
     private static final int PAGE = 4_000;
 
     private Snapshot() {}
 
     /**
-     * What is in a snapshot.
+     * Describes a snapshot.
      *
-     * @param height of the block after which the outputs are unspent
-     * @param utxo digest of their accumulator
+     * @param height the height of the block whose UTXO set it holds
+     * @param utxo the digest of the UTXO accumulator
      */
     public record Summary(long height, Hash block, Hash utxo, long outputs) {}
 
     /**
-     * Writes a snapshot of a data directory, also while its node runs.
+     * Writes a snapshot of a data directory. The node may be running.
      *
-     * @param file that does not exist yet; it appears when it is whole
-     * @param height of the block; the newest without
-     * @throws StoreRefused if the store has not what it takes, or its outputs are not those that were certified
+     * @param file a file that does not exist yet; it appears once it is complete
+     * @param height the block height; the head if empty
+     * @throws StoreRefused if the store lacks the necessary blocks, or its UTXO set differs from the certified one
      */
     public static Summary export(
             Path directory,
@@ -70,9 +70,9 @@ public final class Snapshot {
     }
 
     /**
-     * Reads a snapshot and proves everything in it.
+     * Reads a snapshot and verifies all of it.
      *
-     * @throws StoreRefused that says what is wrong with it
+     * @throws StoreRefused if it is invalid, with the reason
      */
     public static Summary verify(Path file, CopyProof proof, DoubleConsumer progress) {
         try (SnapshotFile.In in = SnapshotFile.open(file)) {
@@ -84,17 +84,17 @@ public final class Snapshot {
     }
 
     /**
-     * What {@link #restore} did.
+     * The result of {@link #restore}.
      *
-     * @param aside where the data are that were there
+     * @param aside the new location of the previous store, if there was one
      */
     public record Restored(Summary summary, Optional<Path> aside) {}
 
     /**
-     * Makes a snapshot the data of a stopped node, after all of it is proven; before that nothing changes. Data that
-     * are there are set aside, and what the key has signed is taken over from them.
+     * Restores a snapshot into the data directory of a stopped node. Nothing changes until all of it is verified. An
+     * existing store is moved aside, and its signing state is carried over.
      *
-     * @param forgetVotes goes on even if that cannot be read
+     * @param forgetVotes continue even if the signing state is unreadable
      */
     public static Restored restore(
             Path file,
@@ -163,7 +163,7 @@ public final class Snapshot {
         }
     }
 
-    /** Its hash is in the configuration, so nobody has to sign it. */
+    /** The genesis block needs no signatures, because its hash is in the configuration. */
     private static CertifiedBlock genesisBlock(Genesis genesis) {
         ChainState state = ChainState.genesis(genesis);
         Block block = genesis.block();
@@ -171,7 +171,7 @@ public final class Snapshot {
                 block, new CommitCertificate(0, 0, state.hash(), state.utxo().digest(), List.of()));
     }
 
-    /** Reads the outputs of a snapshot page by page and adds them up. */
+    /** Reads a snapshot's outputs page by page and accumulates them. */
     private static final class Outputs {
         private final Path file;
         private final Consumer<List<Utxo>> use;
@@ -216,7 +216,7 @@ public final class Snapshot {
             return page;
         }
 
-        /** In their order, so that none comes twice; the text of the address follows from the script. */
+        /** Decodes an output, checking its order (which rules out duplicates) and that its address fits its script. */
         private Utxo output(Bytes image) {
             try {
                 Utxo found = Bincode.decodeUtxo(image);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.DoubleConsumer;
 
-/** Writes the outputs after one block, with what proves them, out of a store that nobody changes meanwhile. */
+/** Writes the UTXO set after one block, with its proof, from a store that does not change meanwhile. */
 final class SnapshotExport {
     private final Path directory;
     private final Genesis genesis;
@@ -19,7 +19,7 @@ final class SnapshotExport {
     private final CertifiedBlock head;
     private final PastOutputs outputs;
 
-    /** @param height of the block */
+    /** Prepares the export of the UTXO set after the block at this height. */
     SnapshotExport(Path directory, Genesis genesis, ChainStore store, long height) {
         this.directory = directory;
         this.genesis = genesis;
@@ -33,7 +33,7 @@ final class SnapshotExport {
         this.outputs = new PastOutputs(directory, store, height);
     }
 
-    /** Writes everything in the order in which it is proven, and compares the outputs with the certificate. */
+    /** Writes the snapshot in verification order, and checks the UTXO set against the certificate. */
     long writeTo(SnapshotFile.Out out, DoubleConsumer progress) throws IOException {
         out.image(genesis.hash().bytes());
         write(out, head);
@@ -47,7 +47,7 @@ final class SnapshotExport {
         out.image(StoreCodec.ofCertificate(block.certificate()));
     }
 
-    /** The blocks that changed who decides: with them the members of the height follow from those of the genesis. */
+    /** Writes the blocks that changed the membership, from which a reader derives the voters since genesis. */
     private void writeChanges(SnapshotFile.Out out) throws IOException {
         boolean recovered =
                 store.load().membership().filter(members -> members.number() > 0).isPresent();
@@ -68,7 +68,7 @@ final class SnapshotExport {
         out.end();
     }
 
-    /** From the one below the head down to the lowest that there is. */
+    /** Writes the headers from the one below the head down to the lowest stored block. */
     private void writeHeaders(SnapshotFile.Out out) throws IOException {
         for (long height = head.height() - 1; height >= store.lowest(); height--) {
             out.image(Bincode.encode(at(height).block().header()));

@@ -22,8 +22,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The frame of a snapshot on disk: a word that names the kind, the version of the format, then numbers and images with their
- * length, all big-endian, then the SHA-256 of everything before. Nothing is ever held as a whole.
+ * Reads and writes the snapshot file format: a magic number, the format version, big-endian numbers and length-prefixed
+ * records, and the SHA-256 of everything before it. The file is always streamed.
  */
 final class SnapshotFile {
     /** The version that this node writes and reads. */
@@ -32,7 +32,7 @@ final class SnapshotFile {
     private static final long KIND = 0x5449_4d45_534e_4150L;
     private static final int CHECKSUM_BYTES = 32;
 
-    /** Bytes of the largest image: a full block with a certificate of thousands of signatures is smaller. */
+    /** Maximum record size in bytes; a full block with a certificate of thousands of signatures is smaller. */
     private static final int MAX_IMAGE = 8 << 20;
 
     private static final int BUFFER = 1 << 16;
@@ -54,9 +54,9 @@ final class SnapshotFile {
     }
 
     /**
-     * Writes a file that is whole when it appears under its name.
+     * Writes a file that appears under its name only once it is complete.
      *
-     * @throws StoreRefused if there is one already or the disk refuses; nothing is left then
+     * @throws StoreRefused if the file exists or the write fails; no partial file is left
      */
     static void write(Path file, Content content) {
         Path part = file.resolveSibling(file.getFileName() + ".part");
@@ -101,7 +101,7 @@ final class SnapshotFile {
         }
     }
 
-    /** What content is written with. */
+    /** Writes the numbers and records of a snapshot. */
     static final class Out {
         private final DataOutputStream data;
 
@@ -118,16 +118,16 @@ final class SnapshotFile {
             data.write(image.toArray());
         }
 
-        /** Ends a row of images of a number that is not known before. */
+        /** Terminates a sequence of records whose count is not known in advance. */
         void end() throws IOException {
             data.writeInt(0);
         }
     }
 
     /**
-     * Opens a snapshot that is whole and of a version that is known.
+     * Opens a snapshot after checking its version and checksum.
      *
-     * @throws StoreRefused otherwise
+     * @throws StoreRefused if either check fails
      */
     static In open(Path file) {
         try {
@@ -189,7 +189,7 @@ final class SnapshotFile {
         };
     }
 
-    /** Reads what {@link Out} wrote, in its order; everything else is refused as damaged. */
+    /** Reads the output of {@link Out} in the same order, and rejects anything else as damaged. */
     static final class In implements AutoCloseable {
         private final Path file;
         private final DataInputStream data;
@@ -215,7 +215,7 @@ final class SnapshotFile {
             data.skipNBytes(PREFIX_BYTES);
         }
 
-        /** @param most the highest that makes sense */
+        /** Reads a number, which must be between 0 and {@code most}. */
         long number(long most) {
             long value = guarded(data::readLong);
             if (value < 0 || value > most) {
@@ -224,7 +224,7 @@ final class SnapshotFile {
             return value;
         }
 
-        /** The next image; empty where a row ends. */
+        /** Reads the next record; empty at the end of a sequence. */
         Bytes image() {
             return guarded(() -> {
                 int length = data.readInt();
@@ -237,7 +237,7 @@ final class SnapshotFile {
             });
         }
 
-        /** The content has been read; only the checksum is left. */
+        /** Checks that only the checksum is left. */
         void end() {
             guarded(() -> {
                 data.skipNBytes(CHECKSUM_BYTES);

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whether a snapshot is of this network's chain, whoever made it (decision 15). Its changes of the masternodes lead
- * from the genesis to those of its height. A quorum of them signed the block, and with it the digest of the outputs.
- * The headers below lead to the first block or the trusted one, and have the changes in them.
+ * Verifies that a snapshot, from any source, is of this network's chain (decision 15). Its membership changes must lead
+ * from the genesis to the voters at its height, and a quorum of those must have signed the block and its UTXO digest.
+ * The headers below must link to the genesis or the trusted block, and include the changes.
  */
 final class SnapshotProof {
     private final Path file;
@@ -32,10 +32,10 @@ final class SnapshotProof {
     }
 
     /**
-     * What a snapshot has proven before its outputs.
+     * The verified part of a snapshot that precedes its outputs.
      *
-     * @param membership after the block
-     * @param changes heights of the blocks that changed it
+     * @param membership the membership after the block
+     * @param changes the heights of the blocks that changed the membership
      */
     record Proven(CertifiedBlock block, Membership membership, List<Long> changes) {
         Proven {
@@ -43,7 +43,7 @@ final class SnapshotProof {
         }
     }
 
-    /** Reads up to the outputs. */
+    /** Reads and verifies everything before the outputs. */
     Proven read(SnapshotFile.In in) {
         Hash chain = decode(in.image(), Hash::new);
         if (!chain.equals(proof.genesis().hash())) {

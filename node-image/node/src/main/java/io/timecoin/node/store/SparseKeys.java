@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A Bloom filter of the keys in the columns that the journal evicts to. Each payment asks these columns six times, and hardly
- * any has a row there. Any thread may use it.
+ * Keeps a Bloom filter of the keys in the columns that the journal evicts to. Each payment queries these columns six
+ * times, and hardly any has a row there. Thread-safe.
  */
 final class SparseKeys {
-    /** Rows above which a column is not filtered until the next start: reading them would delay the first payment. */
+    /** A column with more rows is not filtered until the next startup: reading them would delay the first payment. */
     static final int MOST_READ = 1_000;
 
     private static final Set<Column> COLUMNS =
@@ -22,18 +22,18 @@ final class SparseKeys {
     /** 128 kB. Bits are never cleared, so after many evictions more lookups reach the database. */
     private static final int BITS = 1 << 20;
 
-    /** Above every txid and outpoint. */
+    /** Sorts after every txid and outpoint. */
     private static final Bytes END = Bytes.fromHex("ff".repeat(Hash.LENGTH + Integer.BYTES + 1));
 
     private final BitSet bits = new BitSet();
 
-    /** Whether the rows that a column had at the start are in the filter; absent before its first lookup. */
+    /** Whether the rows that a column had at startup are in the filter; absent before its first lookup. */
     private final Map<Column, Boolean> isFiltered = new ConcurrentHashMap<>();
 
-    /** The columns that have had a row since the start. */
+    /** The columns that have had a row since startup. */
     private final Set<Column> used = ConcurrentHashMap.newKeySet();
 
-    /** To be called before the row is written. */
+    /** Adds a key. Call this before the row is written. */
     void add(Column column, Bytes key) {
         if (COLUMNS.contains(column)) {
             used.add(column);

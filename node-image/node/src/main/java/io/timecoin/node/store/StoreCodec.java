@@ -21,11 +21,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The binary form of what protocol v1 has none for: fields in order, numbers little-endian, as bincode has it. Readers
- * throw {@link IllegalArgumentException} for anything but the exact image.
+ * Encodes and decodes the stored values that have no protocol v1 encoding: fields in order and little-endian numbers,
+ * as in bincode. Decoders throw {@link IllegalArgumentException} on malformed input.
  */
 final class StoreCodec {
-    /** Bytes of the number of a format. */
+    /** Size of the format number in bytes. */
     static final int FORMAT_LENGTH = Integer.BYTES;
 
     private static final int HEAD_LENGTH =
@@ -38,10 +38,10 @@ final class StoreCodec {
     private StoreCodec() {}
 
     /**
-     * Reads a value of a store.
+     * Decodes a stored value.
      *
-     * @param decoder throws IllegalArgumentException for anything else
-     * @throws StoreRefused which names the value, if it is damaged
+     * @param decoder throws {@link IllegalArgumentException} on malformed input
+     * @throws StoreRefused naming the value, if it is damaged
      */
     static <T> T decode(
             Path directory,
@@ -55,7 +55,7 @@ final class StoreCodec {
         }
     }
 
-    /** A key that sorts as the heights do. */
+    /** Encodes a height as a key that sorts numerically. */
     static Bytes key(long height) {
         return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(height).array());
     }
@@ -72,7 +72,7 @@ final class StoreCodec {
         return exactly(image, Integer.BYTES).getInt();
     }
 
-    /** height, hash, timestamp, accumulator. */
+    /** Encodes height, hash, timestamp and accumulator. */
     static Bytes ofHead(ChainState head) {
         return Bytes.of(
                 buffer(HEAD_LENGTH)
@@ -92,7 +92,7 @@ final class StoreCodec {
                 UtxoAccumulator.fromBytes(take(in, UtxoAccumulator.BYTES)));
     }
 
-    /** height, round, block, utxo, number of signatures, then voter and signature of each. */
+    /** Encodes height, round, block, UTXO digest, signature count, then each voter and signature. */
     static Bytes ofCertificate(CommitCertificate certificate) {
         List<CommitSignature> signatures = certificate.signatures();
         byte[] image = new byte[CERTIFICATE_LENGTH + signatures.size() * SIGNATURE_LENGTH];
@@ -133,7 +133,7 @@ final class StoreCodec {
         return new CommitCertificate(height, round, block, utxo, signatures);
     }
 
-    /** The block of a certificate, without reading the signatures. */
+    /** Returns a certificate's block hash without decoding the signatures. */
     static Hash blockOf(Bytes certificate) {
         if (certificate.length() < CERTIFICATE_LENGTH) {
             throw new IllegalArgumentException("a certificate is cut short");
@@ -142,7 +142,7 @@ final class StoreCodec {
         return new Hash(certificate.slice(from, from + Hash.LENGTH));
     }
 
-    /** Keys, each with whole seconds. */
+    /** Encodes each key with its absence in whole seconds. */
     static Bytes ofAbsences(SortedMap<PublicKey, Duration> absences) {
         byte[] image = new byte[absences.size() * ABSENCE_LENGTH];
         ByteBuffer out = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The database below a data directory: {@code chain}, which comes into being whole by a rename, so that a directory
- * without it is a new one and a directory with a damaged one is never taken for new.
+ * Manages the {@code chain} database in a data directory. It is created by an atomic rename, so a data directory
+ * without it is new, and one with a damaged database is never mistaken for new.
  */
 final class StoreFiles {
     private static final String DATABASE = "chain";
@@ -24,14 +24,12 @@ final class StoreFiles {
     private static final String ASIDE = "chain.old-";
 
     /**
-     * So often is a running node's database opened before it is taken for damaged. A node that fetches the chain
-     * changes its files some ten times a second, and an attempt takes a few hundredths.
+     * Attempts to open a running node's database before giving up. A syncing node changes its files about ten times a
+     * second, and an attempt takes tens of milliseconds.
      */
     private static final int OPENING_ATTEMPTS = 20;
 
-    /**
-     * Files up to this many bytes are read through at a start, which takes about 50 ms; `time-node verify` reads all.
-     */
+    /** Stores up to this size are checksummed at startup, in about 50 ms; {@code time-node verify} checks any. */
     private static final long VERIFIED_AT_START = 32L << 20;
 
     private static final Bytes GENESIS_KEY = Bytes.utf8("genesis");
@@ -43,7 +41,7 @@ final class StoreFiles {
 
     private StoreFiles() {}
 
-    /** The directory is locked by the caller. */
+    /** Opens or creates the database. The caller must hold the directory lock. */
     static Database openOrCreate(Path directory, StoreIdentity identity, Formats formats) {
         Path place = directory.resolve(DATABASE);
         if (!Files.exists(place)) {
@@ -63,13 +61,13 @@ final class StoreFiles {
         }
     }
 
-    /** A row of a column that holds what the key has signed. */
+    /** A row of the key's signing state: its consensus record, locks and approved transactions. */
     record Promise(Column column, Database.Row row) {}
 
     /**
-     * Opens the database as it is at one moment, also while the node runs.
+     * Opens a read-only, point-in-time view of the database. The node may be running.
      *
-     * @throws StoreRefused if there is none, it is damaged, or the node writes so much that no attempt succeeds
+     * @throws StoreRefused if it is missing or damaged, or the node writes so fast that every attempt fails
      */
     static Database openToRead(Path directory) {
         Path place = directory.resolve(DATABASE);
@@ -96,10 +94,10 @@ final class StoreFiles {
     }
 
     /**
-     * What the key has signed, from a database that may be damaged elsewhere.
+     * Reads the signing state from a database that may be damaged elsewhere.
      *
-     * @param forget takes unreadable rows for none
-     * @throws StoreRefused if the record is unreadable, or there is no database
+     * @param forget treat an unreadable signing state as empty
+     * @throws StoreRefused if the signing state is unreadable, or there is no database
      */
     static List<Promise> promisesOf(Path directory, boolean forget) {
         Path place = directory.resolve(DATABASE);
@@ -125,13 +123,13 @@ final class StoreFiles {
                     .scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE)
                     .forEach(row -> promises.add(new Promise(column, row)));
         }
-        // Last, because they are the newer ones.
+        // The journal's rows come last, because they are newer.
         promises.addAll(
                 Journal.read(directory, database.rows()).evictBelow(Long.MAX_VALUE).promises());
         return promises;
     }
 
-    /** Moves the database to a new name beside it. */
+    /** Renames the database to an unused name in the same directory. */
     static Path setAside(Path directory) {
         int number = 1;
         while (Files.exists(directory.resolve(ASIDE + number))) {
@@ -140,7 +138,7 @@ final class StoreFiles {
         return move(directory, DATABASE, ASIDE + number);
     }
 
-    /** Renames an entry of a directory, for good. */
+    /** Renames a directory entry atomically and durably. */
     static Path move(Path directory, String from, String to) {
         try {
             Path moved =
@@ -163,7 +161,7 @@ final class StoreFiles {
         finish(directory);
     }
 
-    /** Says what a new database is and whose. */
+    /** Writes a new database's format, genesis hash and public key. */
     static void identify(RowWrites writes, StoreIdentity identity, int format) {
         writes.put(Column.META, Formats.KEY, StoreCodec.ofFormat(format));
         writes.put(Column.META, GENESIS_KEY, identity.genesis().hash().bytes());
@@ -174,7 +172,7 @@ final class StoreFiles {
         return directory.resolve(UNFINISHED);
     }
 
-    /** Where a database is made that does not count yet; what an interrupted attempt left is removed. */
+    /** Returns the staging directory for a new database, after deleting leftovers of an interrupted attempt. */
     static Path unfinished(Path directory) {
         Path place = directory.resolve(UNFINISHED);
         try {
@@ -186,7 +184,7 @@ final class StoreFiles {
         }
     }
 
-    /** Gives an attempt up. */
+    /** Deletes the staging directory. */
     static void removeUnfinished(Path directory) {
         try {
             deleteTree(directory.resolve(UNFINISHED));
@@ -195,14 +193,14 @@ final class StoreFiles {
         }
     }
 
-    /** Deletes the database; an interruption leaves none instead of half of one. */
+    /** Deletes the database; an interruption never leaves a partial one. */
     static void discard(Path directory) {
         removeUnfinished(directory);
         move(directory, DATABASE, UNFINISHED);
         removeUnfinished(directory);
     }
 
-    /** Makes the unfinished database the one of the directory, which has none. */
+    /** Renames the staged database into place. The directory must not have a database yet. */
     static void finish(Path directory) {
         move(directory, UNFINISHED, DATABASE);
     }
@@ -211,7 +209,7 @@ final class StoreFiles {
         return Files.exists(directory.resolve(DATABASE));
     }
 
-    /** The version up to which a rollout is complete. */
+    /** Returns the last node version whose rollout is complete. */
     static Optional<String> finalVersion(Database database) {
         return database.rows().get(Column.META, FINAL_VERSION).map(Bytes::toUtf8);
     }
@@ -220,7 +218,7 @@ final class StoreFiles {
         database.write(writes -> writes.put(Column.META, FINAL_VERSION, Bytes.utf8(version)));
     }
 
-    /** Hands a copied database to another key, with what that key has signed. */
+    /** Assigns a copied database to another key, with that key's signing state. */
     static void handOver(Database database, PublicKey key, List<Promise> promises) {
         database.write(writes -> {
             writes.put(Column.META, PUBLIC_KEY, key.bytes());
@@ -228,7 +226,7 @@ final class StoreFiles {
         });
     }
 
-    /** Writes what a key has signed. */
+    /** Writes a key's signing state. */
     static void keep(RowWrites writes, List<Promise> promises) {
         promises.forEach(promise ->
                 writes.put(promise.column(), promise.row().key(), promise.row().value()));
@@ -264,7 +262,7 @@ final class StoreFiles {
                         StoreRefused.corrupt(directory, "it does not say its " + key.toUtf8()));
     }
 
-    /** A directory's entries are on the disk only when the directory itself is. */
+    /** Syncs a directory, which makes changes to its entries durable. */
     private static void sync(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory)) {
             channel.force(true);

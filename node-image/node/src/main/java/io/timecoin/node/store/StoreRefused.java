@@ -8,36 +8,36 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /**
- * The store cannot be used, or not any more. Unchecked, because every caller does the same: stop the process with this
- * one line, which says what is wrong and what to do. Nothing was discarded.
+ * Signals that the store is unusable. It is unchecked because every caller does the same: it stops the process with
+ * this one-line message, which gives the problem and the remedy. No data has been discarded.
  */
 public final class StoreRefused extends RuntimeException {
     @Serial private static final long serialVersionUID = 1L;
 
-    /** The end of a file's name: RocksDB names the file that it could not use. */
+    /** Suffix of RocksDB's lock file; its error messages name the file that it could not use. */
     private static final String DATABASE_LOCK = "/LOCK";
 
-    /** The closed list of causes. */
+    /** The possible causes. */
     public enum Reason {
-        /** A file is torn, a checksum differs, or parts do not belong together. */
+        /** A file is torn, a checksum differs, or the data is inconsistent. */
         CORRUPT,
-        /** The data belong to another network. */
+        /** The data belongs to another network. */
         FOREIGN_GENESIS,
-        /** The data belong to another masternode key. */
+        /** The data belongs to another masternode key. */
         WRONG_KEY,
-        /** The data are of a chain that the operator does not trust, or that the masternodes have not certified. */
+        /** The operator does not trust the chain, or the masternodes have not certified it. */
         NOT_TRUSTED,
-        /** A later version of the node has moved the format on. */
+        /** A newer node version has migrated the format. */
         NEWER_FORMAT,
-        /** The data are of a version so old that this one does not know their format any more. */
+        /** The format is older than any that this version supports. */
         OLDER_FORMAT,
-        /** The store has not the block that was asked for, or not what proves it. */
+        /** The store lacks the requested block or its proof. */
         NO_SUCH_HEIGHT,
         /** Another process has the store open. */
         IN_USE,
-        /** The disk is full, or the quota of the node's user. */
+        /** The disk is full, or the quota of the node's user is exhausted. */
         NO_SPACE,
-        /** The directory cannot be made, read or written. */
+        /** The directory cannot be created, read or written. */
         NOT_WRITABLE
     }
 
@@ -52,7 +52,7 @@ public final class StoreRefused extends RuntimeException {
         return reason;
     }
 
-    /** What an error of RocksDB means to the operator. */
+    /** Translates a RocksDB error into a problem and a remedy for the operator. */
     static StoreRefused ofDatabaseError(Path directory, RocksDBException error) {
         String text = String.valueOf(error.getMessage());
         Status status = error.getStatus();
@@ -107,7 +107,7 @@ public final class StoreRefused extends RuntimeException {
                 "Name a directory that `time-node backup` or `time-node archive` wrote");
     }
 
-    /** @param cause why the backups cannot be put in order */
+    /** Reports that backups cannot be ordered, and why. */
     static StoreRefused noNewestBackup(Path directory, String cause) {
         return new StoreRefused(
                 Reason.NOT_TRUSTED,
@@ -143,7 +143,7 @@ public final class StoreRefused extends RuntimeException {
                         + " of a false chain: set them aside and begin anew");
     }
 
-    /** @param place a copy or a snapshot */
+    /** Reports that a backup or a snapshot ends below the trusted block. */
     static StoreRefused endsBelowTrusted(Path place, long head, long trusted) {
         return new StoreRefused(
                 Reason.NOT_TRUSTED,
@@ -160,7 +160,7 @@ public final class StoreRefused extends RuntimeException {
                 "Take a backup of another node");
     }
 
-    /** @param finalVersion the version that moved the format on, if the data tell */
+    /** Reports a format that is too new, with the last finalized version if the store records one. */
     static StoreRefused newerFormat(
             Path directory, int found, int supported, Optional<String> finalVersion) {
         return new StoreRefused(
@@ -274,7 +274,7 @@ public final class StoreRefused extends RuntimeException {
                 "Try again when it has caught up with the chain");
     }
 
-    /** @param owner the id of the process that has it, empty if unknown */
+    /** Reports a locked store; {@code owner} is the holder's PID, or empty if unknown. */
     static StoreRefused inUse(Path directory, String owner) {
         return new StoreRefused(
                 Reason.IN_USE,
@@ -283,7 +283,7 @@ public final class StoreRefused extends RuntimeException {
                 "Stop that process, or set dataDir to another directory");
     }
 
-    /** What a failure of the file system means to the operator. */
+    /** Translates a file system error into a problem and a remedy for the operator. */
     static StoreRefused ofFileError(Path directory, IOException error) {
         String text = FileErrors.describe(error);
         return DiskTrial.of(directory) == DiskTrial.NO_SPACE

@@ -11,11 +11,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a data directory holds, for people.
+ * Summarizes a data directory for display.
  *
- * @param newestFormat the one that this version of the node can move on to
- * @param prunedBelow the lowest height above the first block whose block is kept
- * @param fileBytes bytes in complete files by kind of data; the newest blocks are still in the log
+ * @param newestFormat the newest format that this node version can migrate to
+ * @param prunedBelow the lowest height above genesis whose block is stored
+ * @param fileBytes bytes in SST files by column family; the newest blocks are still in the write-ahead log
  */
 public record StoreSummary(
         int format,
@@ -31,7 +31,7 @@ public record StoreSummary(
         fileBytes = Collections.unmodifiableSortedMap(new TreeMap<>(fileBytes));
     }
 
-    /** Reads a data directory or a backup, also while a node uses it. */
+    /** Reads a data directory or a backup, even while a node uses it. */
     public static StoreSummary read(Path directory) {
         try (Database database = StoreFiles.openToRead(directory)) {
             ChainStore store = ChainStore.in(directory, database);

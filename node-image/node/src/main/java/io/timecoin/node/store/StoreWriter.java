@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Writes the batches of the event loop to a {@link ChainStore}, in the format that it has, and moves that format on. */
+/** Writes the event loop's batches to a {@link ChainStore} in its current format, and triggers format migrations. */
 final class StoreWriter {
     private final Path directory;
     private final Database database;
@@ -16,7 +16,7 @@ final class StoreWriter {
     private final CertificatePages pages;
     private final IndexBacklog backlog;
 
-    /** As stored, if this process writes the store; each write needs it. */
+    /** Caches the stored format if this process is the writer, since every write needs it. */
     private volatile OptionalInt format = OptionalInt.empty();
 
     /** The height above the head, once the writing thread has read it. */
@@ -37,7 +37,7 @@ final class StoreWriter {
         this.backlog = backlog;
     }
 
-    /** No other process changes the store from now on. */
+    /** Caches the format. No other process may change the store from this point. */
     void takeOver() {
         format = OptionalInt.of(Formats.of(directory, database));
     }
@@ -46,7 +46,7 @@ final class StoreWriter {
         return format.orElseGet(() -> Formats.of(directory, database));
     }
 
-    /** Any thread may call it. */
+    /** Runs the format migrations that are due. Any thread may call it. */
     void moveOn(Formats.Occasion occasion) {
         if (format() < formats.newest()) {
             formats.moveOn(directory, database, occasion);
@@ -54,7 +54,7 @@ final class StoreWriter {
         }
     }
 
-    /** One atomic, synced write. */
+    /** Writes a batch as one atomic, synced write. */
     void write(ChainStore store, List<Write> batch) {
         Optional<Write.Commit> last = BatchWrites.last(batch, Write.Commit.class);
         if (last.isEmpty()) {

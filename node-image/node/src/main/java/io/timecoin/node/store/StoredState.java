@@ -6,11 +6,11 @@ import io.timecoin.node.masternode.Membership;
 import java.util.Optional;
 
 /**
- * Where a node goes on after a start.
+ * Holds the state from which a node resumes at startup.
  *
  * @param head empty in a new store
- * @param membership empty where the masternodes are those of the genesis
- * @param consensusRecord what the key has signed last; may be there without a head after a reset
+ * @param membership empty while it is the genesis membership
+ * @param consensusRecord the key's latest signing state; may be present without a head after a reset
  */
 public record StoredState(
         Optional<ChainState> head,

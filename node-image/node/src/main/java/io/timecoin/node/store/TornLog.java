@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The newest log of a database after a crash in the middle of a write: the file has its new length, and from some sector on
- * nothing but zeros. RocksDB forgives an end that is missing, and takes this one for damage.
+ * Repairs the newest write-ahead log after a crash during a write, when the file has its new length but only zeros from
+ * some sector onward. RocksDB tolerates a missing tail, but treats a zeroed one as corruption.
  *
- * @param content bytes up to the zeros
- * @param length bytes with them
+ * @param content the length without the zeroed sectors
+ * @param length the length with them
  */
 record TornLog(Path file, long content, long length) {
-    /** Bytes that a disk writes as a whole or not at all. */
+    /** Bytes that a disk writes atomically. */
     private static final int SECTOR = 512;
 
-    /** Finds it by its end; what else is wrong with a log does not look like that. */
+    /** Detects a torn log by its zeroed tail, which other kinds of corruption do not have. */
     static Optional<TornLog> of(Path database) throws IOException {
         Optional<Path> newest;
         try (Stream<Path> files = Files.list(database)) {
@@ -41,12 +41,12 @@ record TornLog(Path file, long content, long length) {
                 : Optional.empty();
     }
 
-    /** Takes the zeros away. */
+    /** Truncates the zeroed sectors. */
     void cut() throws IOException {
         resize(content);
     }
 
-    /** Makes it what it was. */
+    /** Restores the original length. */
     void restore() throws IOException {
         resize(length);
     }

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Where the transactions of blocks stand, what they spent, and whom they concern. It follows from the blocks. */
+/** Indexes each transaction's location, spent outputs and involved owners. It is derived from the blocks. */
 sealed interface TransactionIndex permits CompactIndex, Format1Index {
-    /** The one that a store of this format writes. */
+    /** Returns the index that a store of this format writes. */
     static TransactionIndex of(int format, Path directory, RowReads rows) {
         return Formats.hasJournal(format)
                 ? new CompactIndex(directory, rows)
@@ -24,25 +24,25 @@ sealed interface TransactionIndex permits CompactIndex, Format1Index {
 
     Optional<TransactionPlace> place(Hash txid);
 
-    /** The place of the transaction that spends an output. */
+    /** Returns the location of the transaction that spends an output. */
     Optional<TransactionPlace> spender(OutPoint outpoint);
 
-    /** The keys of this column are an owner's {@link #historyPrefix}, then a place. */
+    /** Returns the column whose keys are an owner's {@link #historyPrefix} followed by a location. */
     Column historyColumn();
 
     Bytes historyPrefix(Bytes script);
 
     /**
-     * Adds the place of a transaction, and that it spends its inputs.
+     * Adds a transaction's location, and records it as the spender of its inputs.
      *
-     * @param page that holds its certificate
+     * @param page the page that holds its certificate
      */
     void put(RowWrites writes, Block block, int index, Optional<Long> page);
 
     /** Adds a transaction to the history of the owner of a script. */
     void putHistory(RowWrites writes, Bytes script, TransactionPlace place, Supplier<Hash> txid);
 
-    /** Adds a transaction with its history, as far as the outputs that it spends are known. */
+    /** Adds a transaction and its history rows, as far as the outputs that it spends are known. */
     default void putWithHistory(
             RowWrites writes,
             Block block,

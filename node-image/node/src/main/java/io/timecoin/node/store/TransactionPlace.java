@@ -3,12 +3,12 @@ package io.timecoin.node.store;
 import java.util.Comparator;
 
 /**
- * Where a transaction stands in the chain.
+ * Locates a transaction in the chain.
  *
- * @param index in its block; the coinbase has 0
+ * @param index the position in its block; 0 for the coinbase
  */
 public record TransactionPlace(long height, int index) {
-    /** The oldest first. */
+    /** Oldest first. */
     public static final Comparator<TransactionPlace> CHAIN_ORDER =
             Comparator.comparingLong(TransactionPlace::height)
                     .thenComparingInt(TransactionPlace::index);

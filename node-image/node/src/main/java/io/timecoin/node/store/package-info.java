@@ -1,4 +1,4 @@
-/** Blocks, certificates, UTXO set and consensus record on disk: written atomically, checked when opened. */
+/** Persists blocks, certificates, the UTXO set and the consensus record, with atomic writes and checks on opening. */
 @NullMarked
 package io.timecoin.node.store;
 
