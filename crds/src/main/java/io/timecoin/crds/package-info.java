@@ -1,4 +1,4 @@
-/** What the TimeNetwork API is made of: its types by version, and the texts they share. */
+/** Defines the TimeNetwork API: its types by version, and the manifest validator. */
 @NullMarked
 package io.timecoin.crds;
 

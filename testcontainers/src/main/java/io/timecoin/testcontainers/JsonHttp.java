@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** Sends JSON with a bearer token. Every failure is a {@link TestnetException}. */
 final class JsonHttp {
-    /** Above the container's own timeouts, whose errors say more. */
+    /** Longer than the container's own timeouts, whose errors are more informative. */
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final JsonMapper JSON =

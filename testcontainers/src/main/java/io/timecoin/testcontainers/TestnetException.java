@@ -1,6 +1,6 @@
 package io.timecoin.testcontainers;
 
-/** The test network refused a request, or did not answer it. The message gives its reason. */
+/** Thrown when the test network rejects a request or does not respond. The message gives the reason. */
 public final class TestnetException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

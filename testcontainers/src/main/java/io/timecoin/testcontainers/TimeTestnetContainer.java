@@ -59,7 +59,7 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
                 Wait.forHttp("/health").forPort(CONTROL_PORT).withStartupTimeout(STARTUP_TIMEOUT));
     }
 
-    /** The console answers only to host names that it knows, and a remote Docker host has one. */
+    /** Adds the Docker host to the console's allowed host names, which a remote Docker host needs. */
     @Override
     protected void configure() {
         List<String> hosts =
@@ -115,7 +115,7 @@ public final class TimeTestnetContainer extends GenericContainer<TimeTestnetCont
                         "test test test test test test test test test test test junk");
     }
 
-    /** JSON-RPC, served by a masternode that runs. Its WebSocket is at {@code /ws}. */
+    /** The JSON-RPC endpoint, served by a running masternode. Its WebSocket is at {@code /ws}. */
     public URI getRpcUrl() {
         return url(RPC_PORT, "");
     }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** An open wallet together with a node: its balance, and payments that are made at most once. For one thread. */
+/** Connects an open wallet to a node to report its balance and send payments at most once. Not thread-safe. */
 public final class Account {
     private final WalletFile file;
     private final WalletNode node;
@@ -26,19 +26,19 @@ public final class Account {
     private final Map<Address, OwnedKey> keys;
 
     /**
-     * What an order would cost. Amounts are units of 10^-8 TIME.
+     * The cost of an order before it is sent. Amounts are units of 10^-8 TIME.
      *
-     * @param order with the transactions that an earlier attempt has signed
-     * @param plan what is left to sign; nothing for a repeated request
+     * @param order includes the transactions that an earlier attempt signed
+     * @param plan the transactions still to sign; empty for a repeated request
      * @param holdings before the payment
-     * @param left what is spendable once the payment is final
+     * @param left the spendable balance once the payment is final
      */
     public record Quote(Order order, PaymentPlan plan, Holdings holdings, long left) {}
 
-    /** An order, and the outcome of each of its transactions in their order. */
+    /** An order and the outcome of each of its transactions, in order. */
     public record Receipt(Order order, Map<Hash, SpendOutcome> outcomes) {}
 
-    /** @param progress told what a long operation is doing */
+    /** @param progress receives progress messages during long operations */
     public Account(WalletFile file, WalletNode node, Pace pace, Consumer<String> progress) {
         this.file = file;
         this.node = node;
@@ -48,7 +48,7 @@ public final class Account {
         this.keys = file.keys();
     }
 
-    /** The derived addresses in their order, then the imported ones. */
+    /** Returns the derived addresses in order, then the imported ones. */
     public List<Address> addresses() {
         return List.copyOf(keys.keySet());
     }
@@ -61,7 +61,7 @@ public final class Account {
         return Holdings.of(node.outputs(keys.keySet()), file.wallet().pending(), pace.now());
     }
 
-    /** Transactions of a payment equal to this request that the wallet has not seen become final. */
+    /** Returns the IDs of pending transactions that belong to a payment identical to this request. */
     public List<Hash> pendingLike(Order request) {
         Wallet wallet = file.wallet();
         Set<Hash> equal =
@@ -83,10 +83,10 @@ public final class Account {
     }
 
     /**
-     * Plans a request, and changes nothing. If the wallet knows its id, only what is still unpaid is planned.
+     * Plans a payment without side effects. If the wallet knows the request's ID, only the unpaid part is planned.
      *
-     * @throws WalletException if the id belongs to another payment, an address is on another network, the coins do not suffice,
-     *     or the node does not confirm a transaction of this id that was final
+     * @throws WalletException if the ID belongs to another payment, an address is on another network, funds are
+     *     insufficient, or the node does not confirm a previously final transaction of this ID
      */
     public Quote quote(Order request) throws WalletException, NodeException, InterruptedException {
         for (Recipient recipient : request.recipients()) {
@@ -118,7 +118,7 @@ public final class Account {
                 order, plan, holdings, holdings.sum(Holdings.State.SPENDABLE) - away - plan.fee());
     }
 
-    /** Paying again is left to the owner: anybody who kept a dropped transaction can submit it once more. */
+    /** Never pays again automatically, because anyone who kept a dropped transaction can resubmit it. */
     private void requireStillFinal(Order order)
             throws WalletException, NodeException, InterruptedException {
         for (Order.Part part : order.parts()) {
@@ -150,11 +150,11 @@ public final class Account {
     }
 
     /**
-     * Signs what a quote plans, stores it, and delivers every pending transaction of the order. If this throws anything but an
-     * {@link InterruptedException}, nothing was submitted.
+     * Signs and stores a quote's transactions, then submits every pending transaction of the order. If this throws
+     * anything other than an {@link InterruptedException}, nothing was submitted.
      *
-     * @param timeout for each transaction
-     * @throws WalletException if another transaction has taken one of the coins since the quote
+     * @param timeout how long to wait for each transaction to become final
+     * @throws WalletException if another transaction has spent one of the coins since the quote
      */
     public Receipt send(Quote quote, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
@@ -186,9 +186,9 @@ public final class Account {
     }
 
     /**
-     * Signs, stores and delivers one transaction with any outputs, such as a {@link Registration}.
+     * Signs, stores and submits one transaction with arbitrary outputs, such as a {@link Registration}.
      *
-     * @return its id and outcome
+     * @return its ID and outcome
      * @throws WalletException if another transaction spends one of the coins
      */
     public Map<Hash, SpendOutcome> send(List<Coin> coins, List<TxOutput> outputs, Duration timeout)
@@ -199,7 +199,7 @@ public final class Account {
         return outbox.deliver(List.of(spend), timeout, true);
     }
 
-    /** A second spend of a coin may freeze it for good, so the node is asked again just before signing. */
+    /** A double spend may freeze a coin permanently, so the node is queried again just before signing. */
     private void requireNoRival(List<Coin> coins)
             throws WalletException, NodeException, InterruptedException {
         Set<OutPoint> free =

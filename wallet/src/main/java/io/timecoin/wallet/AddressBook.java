@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the owner of a wallet knows of addresses. Immutable.
+ * A wallet's address labels and watch-only addresses. Immutable.
  *
- * @param labels what the owner calls addresses, own and others'
- * @param watched addresses whose coins are looked at without their keys, at most {@link Wallet#MAX_ADDRESSES}
+ * @param labels the user's labels for own and foreign addresses
+ * @param watched watch-only addresses, at most {@link Wallet#MAX_ADDRESSES}
  */
 public record AddressBook(Map<Address, String> labels, List<Address> watched) {
     public static final AddressBook EMPTY = new AddressBook(Map.of(), List.of());
 
     private static final int MAX_LABEL = 64;
 
-    /** One line that a terminal shows as it stands. */
+    /** A single line without control characters, safe to print on a terminal. */
     private static final Pattern LABEL =
             Pattern.compile("[^\\p{C}\\p{Zl}\\p{Zp}]{1," + MAX_LABEL + "}");
 
-    /** @throws IllegalArgumentException for a label that is none, or too many addresses */
+    /** @throws IllegalArgumentException for an invalid label, or too many watched addresses */
     public AddressBook {
         labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
         watched = List.copyOf(watched);
@@ -42,7 +42,7 @@ public record AddressBook(Map<Address, String> labels, List<Address> watched) {
         return Optional.ofNullable(labels.get(address));
     }
 
-    /** The same book with another label for an address. */
+    /** Returns a copy with this label for an address. */
     public AddressBook withLabel(Address address, String label) {
         Map<Address, String> more = new LinkedHashMap<>(labels);
         more.put(address, label);
@@ -55,7 +55,7 @@ public record AddressBook(Map<Address, String> labels, List<Address> watched) {
         return new AddressBook(rest, watched);
     }
 
-    /** The same book, which watches an address; itself if it does already. */
+    /** Returns a copy that watches an address, or this book if it already does. */
     public AddressBook withWatched(Address address) {
         if (watched.contains(address)) {
             return this;

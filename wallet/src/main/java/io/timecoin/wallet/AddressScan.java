@@ -6,42 +6,42 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Finds which addresses of a recovery phrase have been paid.
+ * Discovers which addresses of a recovery phrase have received payments.
  *
- * @param progress told how far the scan has come
+ * @param progress receives progress messages
  */
 public record AddressScan(WalletNode node, Consumer<String> progress) {
-    /** Unused addresses in a row that a wallet hands out at most, and that a restore therefore looks past. */
+    /** The gap limit: the most consecutive unused addresses that a wallet issues, and that a restore scans past. */
     public static final int GAP = 10_000;
 
-    /** Addresses in one question to the node. */
+    /** Number of addresses per node request. */
     private static final int BATCH = 1_000;
 
-    /** Addresses that a quick check looks ahead: the gap limit of BIP-44. */
+    /** Lookahead of the quick check: the gap limit of BIP-44. */
     private static final int QUICK_GAP = 20;
 
     /**
-     * What a scan has found.
+     * The result of a scan.
      *
-     * @param count addresses up to the last one that was paid, and at least as many as the wallet has
+     * @param count the number of addresses up to the last used one, and at least as many as the wallet has
      * @param unused the addresses of the gap that follows them
      */
     record Result(int count, List<Address> unused) {}
 
     /**
-     * The number of addresses up to the last one that was paid, and at least as many as the wallet has.
+     * Returns the number of addresses up to the last used one, and at least as many as the wallet has.
      *
-     * @param gap unused addresses in a row after which the scan ends
+     * @param gap the number of consecutive unused addresses that ends the scan
      */
     public int count(Wallet wallet, int gap) throws NodeException, InterruptedException {
         return scan(wallet, gap).count();
     }
 
     /**
-     * As {@link #count} with the full {@link #GAP}, but only if one of the next few addresses was paid. That shows a wallet which
-     * was put back from a copy, and costs any other one question.
+     * Like {@link #count} with the full {@link #GAP}, but only if one of the next few addresses is used. This detects a
+     * wallet restored from an old copy, and costs an up-to-date wallet one request.
      *
-     * @param wanted addresses that are about to be handed out
+     * @param wanted the number of addresses about to be issued
      */
     public int countIfOutdated(Wallet wallet, int wanted)
             throws NodeException, InterruptedException {
@@ -88,7 +88,7 @@ public record AddressScan(WalletNode node, Consumer<String> progress) {
         return false;
     }
 
-    /** A binary search in a batch of which some address is used. */
+    /** Finds the last used address by binary search. The batch must contain one. */
     private int lastUsed(List<Address> batch) throws NodeException, InterruptedException {
         int low = 0;
         int high = batch.size();

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** What a {@link DepositFeed} reads from a node. Its cursors name no block. */
+/** The node queries that a {@link DepositFeed} needs. Its cursors carry no block hash. */
 public interface ChainHistory {
     /**
      * An output of a transaction in a block.
@@ -20,7 +20,7 @@ public interface ChainHistory {
         }
     }
 
-    /** What was received up to {@code end}, which is how far the node has looked. */
+    /** The outputs received up to {@code end}, the position that the node has scanned to. */
     record Page(List<Received> received, DepositCursor end) {
         public Page {
             received = List.copyOf(received);

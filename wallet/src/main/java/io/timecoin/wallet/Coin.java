@@ -4,7 +4,7 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.OutPoint;
 
 /**
- * An output that its owner may spend now.
+ * A transaction output with its value and owner.
  *
  * @param value units of 10^-8 TIME
  */

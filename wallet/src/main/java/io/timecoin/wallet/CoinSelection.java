@@ -12,21 +12,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the coins of a payment. By the first rules the fee is a share of all outputs, change included (protocol.md,
- * Transactions), so the choice with the smallest sum is the cheapest.
+ * Selects the coins for a payment. Under rule set 1 the fee is a share of all outputs, including change (protocol.md,
+ * Transactions), so the selection with the smallest sum is the cheapest.
  */
 public final class CoinSelection {
-    /** Inputs of one transaction: each takes 144 bytes with its proof and a signature check of every masternode. */
+    /** Maximum inputs per transaction. Each takes 144 bytes and costs every masternode a signature check. */
     public static final int MAX_INPUTS = 500;
 
     private CoinSelection() {}
 
     /**
-     * The cheapest choice found that pays an amount, with a fee that is enough under any rules and wherever the change goes.
+     * Returns the cheapest selection found, with a fee that suffices for any rule set and change address.
      *
-     * @param coins that may be spent now
+     * @param coins the spendable coins
      * @param amount units of 10^-8 TIME
-     * @throws WalletException if they do not suffice
+     * @throws WalletException if the amount is dust or the coins are insufficient
      */
     public static Payment pay(List<Coin> coins, long amount) throws WalletException {
         requirePayable(amount);
@@ -51,23 +51,24 @@ public final class CoinSelection {
     }
 
     /**
-     * The same with the least fee of these rules, provided that the change goes to the owner of the payment's first coin.
+     * Selects coins with the minimum fee of a rule set. The change must go to the owner of the first coin.
      *
-     * @throws WalletException if the coins do not suffice
+     * @throws WalletException if the amount is dust or the coins are insufficient
      */
     public static Payment pay(List<Coin> coins, long amount, RuleSet rules) throws WalletException {
         Payment payment = pay(coins, amount);
         long fee = Fees.least(amount);
         long change = sum(payment.coins()) - amount - fee;
-        // No coin is needless, so the change is less than any of them: its owner gains nothing.
+        // Every coin is needed, so the change is smaller than any of them and its owner gains
+        // nothing.
         return rules.chargesGains() && change >= Fees.DUST
                 ? new Payment(payment.coins(), amount, change, fee)
                 : payment;
     }
 
     /**
-     * Pays everything that the coins hold, less the fee, to one receiver: at most {@value #MAX_INPUTS} of them, the
-     * largest first. {@link PaymentPlan#sweep} spends any number.
+     * Pays the sum of the largest {@value #MAX_INPUTS} coins, less the fee, to one recipient. {@link PaymentPlan#sweep}
+     * handles any number of coins.
      */
     public static Payment payAll(List<Coin> coins) throws WalletException {
         List<Coin> largest = largestFirst(coins).stream().limit(MAX_INPUTS).toList();
@@ -87,7 +88,7 @@ public final class CoinSelection {
         }
     }
 
-    /** The smallest coin that is enough alone. */
+    /** Selects the smallest coin that covers the payment alone. */
     private static Optional<List<Coin>> single(List<Coin> ascending, long amount) {
         return ascending.stream()
                 .filter(coin -> settle(List.of(coin), amount).isPresent())
@@ -95,7 +96,7 @@ public final class CoinSelection {
                 .map(List::of);
     }
 
-    /** The first coins until they are enough. */
+    /** Selects coins in order until they cover the payment. */
     private static Optional<List<Coin>> first(List<Coin> ordered, long amount) {
         List<Coin> chosen = new ArrayList<>();
         long sum = 0;
@@ -112,7 +113,7 @@ public final class CoinSelection {
         return Optional.empty();
     }
 
-    /** Leaves out every coin without which the rest is still enough, the largest first. */
+    /** Drops every coin that the payment does not need, largest first. */
     private static List<Coin> withoutNeedless(List<Coin> chosen, long amount) {
         List<Coin> kept = new ArrayList<>(chosen);
         for (Coin coin : largestFirst(chosen)) {
@@ -142,7 +143,7 @@ public final class CoinSelection {
                         : new Payment(coins, amount, change, fee));
     }
 
-    /** The least fee of a transaction that spends so much: outputs are what is left. */
+    /** Returns the minimum fee for inputs of this sum, when the rest goes to outputs. */
     private static long fee(long sum) {
         long fee = Math.max(Fees.MINIMUM, sum / (Fees.RATE_DIVISOR + 1));
         while (fee < Fees.least(sum - fee)) {

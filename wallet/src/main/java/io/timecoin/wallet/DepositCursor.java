@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A place in the chain up to which deposits were listed, written as {@code HEIGHT:POSITION:HASH}.
+ * The chain position up to which deposits were listed, written as {@code HEIGHT:POSITION:HASH}.
  *
- * @param position of a transaction in its block
- * @param block the block's hash, which shows a rewind; empty in a cursor of release 1.1.0, which cannot be checked
+ * @param position the index of a transaction in its block
+ * @param block the block hash, used to detect a rewind; empty in a cursor of release 1.1.0, which cannot be checked
  */
 public record DepositCursor(long height, int position, Optional<Hash> block) {
     private static final Pattern FORM =

@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Lists the payments that others made to a wallet, so that a program which stores the cursor credits each exactly once. */
+/** Lists a wallet's incoming payments, so that a program that stores the cursor credits each exactly once. */
 public record DepositFeed(ChainHistory chain) {
-    /** One output that somebody else paid. */
+    /** One output received from a third party. */
     public record Deposit(DepositCursor cursor, Coin coin) {}
 
     /**
      * The deposits after a cursor, oldest first.
      *
-     * @param collateral outputs that register somebody's masternode; they are not spendable, so they are no deposits
-     * @param cursor where the next call continues
+     * @param collateral outputs that register a masternode; they are not spendable, so they are not deposits
+     * @param cursor the cursor for the next call
      */
     public record Page(List<Deposit> deposits, List<Coin> collateral, DepositCursor cursor) {
         public Page {
@@ -30,10 +30,10 @@ public record DepositFeed(ChainHistory chain) {
     }
 
     /**
-     * The deposits to a wallet. It may be an old copy, so this also looks at the addresses that follow its own, and stores those
-     * that were paid.
+     * Lists the deposits to a wallet. The file may be an old copy, so this also scans the addresses after its last one,
+     * and stores those that are used.
      *
-     * @param gap unused addresses in a row to look past
+     * @param gap the number of consecutive unused addresses that ends the scan
      * @throws WalletException if the node's chain does not contain the cursor's block
      */
     public Page ofWallet(WalletFile file, AddressScan scan, int gap, Optional<DepositCursor> after)
@@ -48,7 +48,7 @@ public record DepositFeed(ChainHistory chain) {
     }
 
     /**
-     * The deposits to some addresses. A transaction that one of them paid for is none.
+     * Lists the deposits to a set of addresses, excluding transactions that spend from any of them.
      *
      * @throws WalletException if the node's chain does not contain the cursor's block
      */

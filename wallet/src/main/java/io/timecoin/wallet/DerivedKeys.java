@@ -5,7 +5,7 @@ import io.timecoin.node.crypto.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The first keys of a recovery phrase. Each is derived once, because that takes a millisecond. Not thread-safe. */
+/** Caches the keys derived from a recovery phrase, because each derivation takes a millisecond. Not thread-safe. */
 final class DerivedKeys {
     private final Mnemonic mnemonic;
     private final NetworkType network;

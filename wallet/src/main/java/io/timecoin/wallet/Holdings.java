@@ -12,26 +12,26 @@ import java.util.Optional;
 
 /** Every coin of a wallet, each in exactly one {@link State}. Amounts are units of 10^-8 TIME. */
 public record Holdings(List<Entry> entries) {
-    /** Finality takes milliseconds, and a change of the masternode set seconds: a spend this old is stuck. */
+    /** Finality takes milliseconds and a voter set change takes seconds, so a spend this old is stuck. */
     static final Duration FROZEN_AFTER = Duration.ofMinutes(1);
 
-    /** What the owner can do with a coin. */
+    /** Whether a coin is spendable and, if not, why. */
     public enum State {
         SPENDABLE,
         /** Spent by a transaction that is not final yet. */
         PENDING,
         /** The collateral of a masternode. */
         LOCKED,
-        /** Masternodes have promised it to a transaction that reaches no quorum. */
+        /** Locked by masternodes for a transaction that does not reach a quorum. */
         FROZEN
     }
 
     /**
-     * One coin.
+     * One coin and its state.
      *
-     * @param cause why it is not spendable, for people; empty if it is
+     * @param cause a human-readable reason why it is not spendable; empty if it is
      * @param spender the transaction that holds a pending or frozen coin
-     * @param masternode whose collateral it is
+     * @param masternode the masternode whose collateral it is, if any
      */
     public record Entry(
             Coin coin,

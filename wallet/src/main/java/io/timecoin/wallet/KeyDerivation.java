@@ -15,11 +15,11 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * Derives the keys of a wallet from its seed (SLIP-0010 for Ed25519, where every step is hardened): key i of a wallet is
- * {@code m/44'/coin'/0'/0'/i'}, with coin 1 on test networks, as for all coins, and {@value #TIME} on the main network.
+ * Derives a wallet's keys from its seed with SLIP-0010 for Ed25519, where every step is hardened. Key i is
+ * {@code m/44'/coin'/0'/0'/i'}, with the standard coin type 1 on testnet and {@value #TIME} on mainnet.
  */
 final class KeyDerivation {
-    /** The letters TIME as a number: no registered coin has it. */
+    /** The mainnet coin type: "TIME" in ASCII. No registered coin uses it. */
     static final int TIME = 0x54494d45;
 
     private static final int TEST = 1;
@@ -35,8 +35,8 @@ final class KeyDerivation {
     }
 
     /**
-     * The addresses of the keys from {@code from} up to, not including, {@code to}. A scan needs thousands, and Bouncy Castle
-     * computes a public key several times as fast as a signer is made.
+     * Returns the addresses from index {@code from}, inclusive, to {@code to}, exclusive. A scan needs thousands, and
+     * Bouncy Castle computes a public key several times faster than creating a signer does.
      */
     static List<Address> addresses(Bytes seed, NetworkType network, int from, int to) {
         byte[] account = account(seed, network);

@@ -9,7 +9,7 @@ import io.timecoin.wallet.WalletException.Reason;
 import java.util.Optional;
 
 /**
- * The unencrypted {@code time-wallet.dat} of the original node (data.md): one key.
+ * The reference node's unencrypted single-key wallet, {@code time-wallet.dat} (data.md).
  *
  * @param seed the key's 32 secret bytes
  * @param createdAt seconds since 1970
@@ -19,9 +19,9 @@ public record LegacyWallet(
     private static final int VERSION = 1;
 
     /**
-     * Reads a file's content.
+     * Parses the content of a file.
      *
-     * @throws WalletException if it is no such file, or its parts do not belong together
+     * @throws WalletException if the format is wrong, or its secret, public key and address do not match
      */
     public static LegacyWallet parse(Bytes image) throws WalletException {
         try {
@@ -59,7 +59,7 @@ public record LegacyWallet(
         return new LegacyWallet(type, seed, address, createdAt, label);
     }
 
-    /** Says nothing about the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "LegacyWallet(" + address + ")";

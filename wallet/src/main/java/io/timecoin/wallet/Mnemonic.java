@@ -23,22 +23,22 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Words from which all keys of a wallet can be made again (BIP-39, English list): 128 to 256 random bits with a checksum,
- * eleven bits a word.
+ * A BIP-39 recovery phrase (English word list), from which a wallet derives its keys. It encodes 128 to 256 random bits
+ * and a checksum, at eleven bits per word.
  *
  * @param entropy 16, 20, 24, 28 or 32 bytes
  */
 public record Mnemonic(Bytes entropy) {
-    /** Words of the longest mnemonic. */
+    /** Maximum number of words. */
     public static final int MAX_WORDS = 24;
 
     private static final List<String> WORDS = words("bip39-english.txt");
     private static final int BITS_PER_WORD = 11;
 
-    /** A word, and the number before it if it has one. */
+    /** A word, optionally preceded by its number. */
     private static final Pattern WORD = Pattern.compile("(?:([0-9]{1,2})[^\\p{L}0-9]*)?(\\p{L}+)");
 
-    /** Characters that programs put between letters to break or join them. */
+    /** Invisible format characters, such as soft hyphens and zero-width joiners. */
     private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
 
     /** Bits of entropy for each bit of the checksum. */
@@ -57,7 +57,7 @@ public record Mnemonic(Bytes entropy) {
         }
     }
 
-    /** 24 new words. */
+    /** Generates a random 24-word phrase. */
     public static Mnemonic generate() {
         byte[] random = new byte[ENTROPY_BYTES];
         new SecureRandom().nextBytes(random);
@@ -65,10 +65,10 @@ public record Mnemonic(Bytes entropy) {
     }
 
     /**
-     * Reads words as people keep them: in any case, with anything between them that is no letter. Numbers before all of
-     * them, from 1 on, tell their order: so words in columns are read down the columns.
+     * Parses a phrase in any letter case, with any non-letter separators. If all words are numbered from 1, the numbers
+     * give their order, so a phrase written in columns is read correctly.
      *
-     * @throws WalletException if a word is not on the list, or the checksum does not fit
+     * @throws WalletException if the word count or the checksum is wrong, or a word is not on the list
      */
     public static Mnemonic parse(String text) throws WalletException {
         List<String> words = wordsOf(text);
@@ -97,7 +97,7 @@ public record Mnemonic(Bytes entropy) {
         return mnemonic;
     }
 
-    /** How many words a text has, so that who reads them line by line knows when they are complete. */
+    /** Counts the words in a text, so that a caller reading line by line can detect a complete phrase. */
     public static int count(String text) {
         return wordsOf(text).size();
     }
@@ -124,7 +124,7 @@ public record Mnemonic(Bytes entropy) {
                 : found.stream().map(word -> word.group(2)).toList();
     }
 
-    /** The words, with a space between them. */
+    /** Returns the words, separated by spaces. */
     public String words() {
         String bits = bits();
         List<String> words = new ArrayList<>();
@@ -134,12 +134,12 @@ public record Mnemonic(Bytes entropy) {
         return String.join(" ", words);
     }
 
-    /** What keys are derived from: 64 bytes by PBKDF2 with HMAC-SHA512. */
+    /** Returns the 64-byte BIP-39 seed (PBKDF2 with HMAC-SHA512), from which keys are derived. */
     public Bytes seed() {
         return seed("");
     }
 
-    /** @param passphrase of BIP-39, by which the same words give other keys; empty for none */
+    /** @param passphrase the BIP-39 passphrase, which changes the derived keys; empty for none */
     Bytes seed(String passphrase) {
         String salt = "mnemonic" + Normalizer.normalize(passphrase, Normalizer.Form.NFKD);
         try {
@@ -192,7 +192,7 @@ public record Mnemonic(Bytes entropy) {
         }
     }
 
-    /** Says nothing about the words. */
+    /** Omits the words. */
     @Override
     public String toString() {
         return "Mnemonic";

@@ -1,6 +1,6 @@
 package io.timecoin.wallet;
 
-/** A {@link WalletNode} gave no usable answer. A transaction that was being submitted may have arrived. */
+/** Thrown when a {@link WalletNode} gives no usable response. A transaction being submitted may still have arrived. */
 public final class NodeException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A payment that the owner asked for, with the transactions signed for it. An order with an id stays in the wallet, so that
- * the same request never pays twice. One without an id is dropped once none of its transactions is pending.
+ * A payment request and the transactions signed for it. An order with an ID stays in the wallet, so that the same
+ * request never pays twice. An order without an ID is dropped once none of its transactions is pending.
  *
- * @param id chosen by the owner: 1 to 128 visible ASCII characters
+ * @param id the caller's idempotency key: 1 to 128 visible ASCII characters
  * @param recipients 1 to {@value #MAX_RECIPIENTS}; a sweep has one, whose amount is 0
- * @param sweep whether everything spendable is sent
+ * @param sweep whether the whole spendable balance is sent
  * @param parts the transactions that are final or pending
  */
 public record Order(
@@ -67,7 +67,7 @@ public record Order(
         return parts.stream().map(Part::txid).toList();
     }
 
-    /** What its transactions pay to the recipients, in units of 10^-8 TIME. */
+    /** Returns the total that its transactions pay to the recipients, in units of 10^-8 TIME. */
     public long amount() {
         return parts.stream().mapToLong(part -> Recipient.total(part.paid())).sum();
     }
@@ -86,7 +86,7 @@ public record Order(
         return sweep ? parts.isEmpty() : !unpaid().isEmpty();
     }
 
-    /** What no transaction pays. */
+    /** Returns the amounts that no transaction of this order pays yet. */
     List<Recipient> unpaid() {
         Map<Address, Long> paid =
                 byAddress(parts.stream().flatMap(part -> part.paid().stream()).toList());

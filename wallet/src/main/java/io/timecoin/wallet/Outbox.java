@@ -18,10 +18,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Takes signed transactions to finality. Each is in the wallet file before it is submitted, and leaves the file only when it is
- * final or can never be. Submitting the same bytes again is always safe.
+ * Submits signed transactions and tracks them to finality. Each is stored in the wallet file before submission, and
+ * removed only when it is final or can never become final. Resubmitting the same bytes is always safe.
  *
- * @param progress told what a long operation is doing
+ * @param progress receives progress messages during long operations
  */
 public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<String> progress) {
     /** Finality usually takes a few milliseconds, so polling starts fast and slows down. */
@@ -56,11 +56,11 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     }
 
     /**
-     * Submits transactions that the wallet file holds as pending, one after the other, and waits until each is decided.
+     * Submits pending transactions from the wallet file in order, and waits for each to become final or fail.
      *
-     * @param timeout for each; once one has timed out, the others get a single attempt
+     * @param timeout per transaction; after one has timed out, the others get a single attempt
      * @param unsent whether they were just signed, so that no node can have them
-     * @return an outcome for each, whatever the node does
+     * @return an outcome for each transaction, even if the node fails
      */
     public Map<Hash, SpendOutcome> deliver(
             List<PendingSpend> spends, Duration timeout, boolean unsent)
@@ -74,7 +74,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
             }
             SpendOutcome outcome = deliver(spend, patience, unsent);
             if (unsent && outcomes.isEmpty() && outcome instanceof SpendOutcome.Failed) {
-                // The others have not left this machine, so the whole payment can be called off.
+                // The others were never submitted, so the whole payment can be cancelled.
                 spends.forEach(other -> outcomes.put(other.txid(), outcome));
                 break;
             }
@@ -144,9 +144,9 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     }
 
     /**
-     * Whether the node says now that a transaction is final.
+     * Whether the node currently reports a transaction as final.
      *
-     * @param outputs how many it has at most; on a pruned node, one that is still there proves it
+     * @param outputs an upper bound on its output count; on a pruned node, any unspent one proves finality
      */
     boolean isFinal(Hash txid, int outputs) throws NodeException, InterruptedException {
         WalletNode.Status status = node.status(txid);
@@ -162,12 +162,12 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         return false;
     }
 
-    /** Whether every coin that a pending transaction spends is still there, so that it cannot have been paid. */
+    /** Whether all inputs of a pending transaction are still unspent, which shows that it is not final. */
     public boolean isUnspent(PendingSpend spend) throws NodeException, InterruptedException {
         return unspent(List.of(spend)).containsAll(spend.transaction().spends());
     }
 
-    /** What the coins of a transaction say about it; empty if all are unspent. */
+    /** Infers a transaction's outcome from the state of its inputs; empty if all are unspent. */
     private Optional<SpendOutcome> byInputs(PendingSpend spend, Set<OutPoint> unspent)
             throws NodeException, InterruptedException {
         for (OutPoint input : spend.transaction().spends()) {
@@ -196,7 +196,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
                                 : "unknown, because this node does not have its coins; the node is behind, or the chain was rewound"));
     }
 
-    /** The unspent outputs of those who signed: one question instead of one for each input. */
+    /** Fetches the signers' unspent outputs in one query instead of one per input. */
     private Set<OutPoint> unspent(List<PendingSpend> spends)
             throws NodeException, InterruptedException {
         Set<Address> owners =

@@ -7,7 +7,7 @@ import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 
-/** A key pair whose coins its holder may spend. */
+/** A key pair that the wallet can sign with. */
 public record OwnedKey(Signer signer) {
     private static final Ed25519 ED25519 = new Ed25519();
 
@@ -24,12 +24,12 @@ public record OwnedKey(Signer signer) {
         return signer.publicKey();
     }
 
-    /** Where coins for this key are sent. */
+    /** Returns this key's address on a network. */
     public Address address(NetworkType network) {
         return Address.of(publicKey(), network);
     }
 
-    /** Says nothing about the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "OwnedKey(" + publicKey() + ")";

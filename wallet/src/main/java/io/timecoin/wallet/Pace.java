@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** The clock by which a wallet stamps transactions and waits for them. */
+/** The clock that a wallet uses to timestamp transactions and to sleep between polls. */
 public interface Pace {
     Instant now();
 
     void sleep(Duration duration) throws InterruptedException;
 
-    /** Real time. */
+    /** Returns an instance that reads this clock and sleeps in real time. */
     static Pace of(InstantSource clock) {
         return new Pace() {
             @Override

@@ -8,11 +8,9 @@ import java.text.Normalizer;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
-/**
- * Turns a passphrase into the bytes that a key is made of: the same ones on every keyboard, in every locale and file.
- */
+/** Normalizes a passphrase into key derivation input that is independent of keyboard, locale and file format. */
 final class Passphrase {
-    /** Stands where a letter could not be read in the encoding that a program took for the right one. */
+    /** The replacement character, which marks input that was decoded with the wrong charset. */
     private static final char LOST = '\uFFFD';
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -20,10 +18,10 @@ final class Passphrase {
     private Passphrase() {}
 
     /**
-     * UTF-8 of the composed letters, with plain spaces (OpaqueString of RFC 8265), and without the mark and the line end
-     * that files and Secrets carry around it.
+     * Returns NFC-normalized UTF-8 with plain spaces (OpaqueString of RFC 8265), without the byte-order mark and
+     * trailing newline that files and Secrets may carry.
      *
-     * @throws WalletException if letters were lost before the passphrase came here: any others would do as well
+     * @throws WalletException if characters were lost in decoding, because different passphrases would then match
      */
     static Bytes encode(char[] passphrase) throws WalletException {
         String text = new String(passphrase);
@@ -39,8 +37,8 @@ final class Passphrase {
     }
 
     /**
-     * What version 1.0.0 may have made of the same passphrase: it took the letters as they came, line end and mark
-     * included, and read variables and terminals as ASCII or ISO 8859-1 where the locale said so.
+     * Returns the encodings that release 1.0.0 may have used. It did not normalize or strip the newline and byte-order
+     * mark, and it decoded variables and terminals as ASCII or ISO 8859-1 if the locale said so.
      */
     static SequencedSet<Bytes> olderEncodings(char[] passphrase) throws WalletException {
         Bytes now = encode(passphrase);

@@ -3,7 +3,7 @@ package io.timecoin.wallet;
 import java.util.List;
 
 /**
- * Which coins pay, and what becomes of their sum: the amount, the change and the fee. Units of 10^-8 TIME.
+ * A coin selection, with its sum split into the amount, the change and the fee, in units of 10^-8 TIME.
  *
  * @param change 0 for none
  */

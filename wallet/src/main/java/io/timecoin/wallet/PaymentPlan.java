@@ -43,9 +43,9 @@ public record PaymentPlan(List<Draft> drafts) {
     }
 
     /**
-     * Pays each recipient in full.
+     * Plans a payment of the full amount to each recipient.
      *
-     * @throws WalletException if an amount is too small or the coins do not suffice
+     * @throws WalletException if an amount is dust or the coins are insufficient
      */
     public static PaymentPlan pay(List<Coin> coins, List<Recipient> recipients, RuleSet rules)
             throws WalletException {
@@ -75,7 +75,7 @@ public record PaymentPlan(List<Draft> drafts) {
         }
     }
 
-    /** Pays from the head of the queue as far as the coins go. Neither a part nor what stays owed is dust. */
+    /** Spends all these coins on the first recipients in the queue. Neither a partial payment nor its rest is dust. */
     private static Draft useUp(List<Coin> coins, Deque<Recipient> unpaid) throws WalletException {
         long room = CoinSelection.payAll(coins).amount();
         List<Recipient> paid = new ArrayList<>();
@@ -103,7 +103,8 @@ public record PaymentPlan(List<Draft> drafts) {
         int count = Math.max(1, Math.ceilDiv(sorted.size(), CoinSelection.MAX_INPUTS));
         List<Draft> drafts = new ArrayList<>();
         for (int first = 0; first < count; first++) {
-            // Dealt like cards, so that no transaction is left with coins too small for its fee.
+            // Distributed round-robin, so that no transaction gets only coins too small for its
+            // fee.
             Payment all =
                     CoinSelection.payAll(
                             IntStream.iterate(first, i -> i < sorted.size(), i -> i + count)

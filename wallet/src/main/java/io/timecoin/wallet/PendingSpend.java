@@ -4,9 +4,9 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 
 /**
- * A transaction that this wallet has signed, noted before it is sent for the first time. Its inputs are used for
- * nothing else until the network has taken it or can never take it: an owner who signs two spends of one coin may
- * freeze it (consensus.md, Finality). To send it again is always safe.
+ * A signed transaction, recorded in the wallet before its first submission. Its inputs stay reserved until it is final
+ * or can never become final, because signing two spends of one coin may freeze it (consensus.md, Finality).
+ * Resubmitting it is always safe.
  *
  * @param signedAt seconds since 1970
  */

@@ -19,14 +19,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes the transactions by which masternodes join and leave. Amounts are units of 10^-8 TIME. */
+/** Builds the transactions that register and deregister masternodes. Amounts are units of 10^-8 TIME. */
 public final class Registration {
     private Registration() {}
 
     /**
-     * The coins of such a transaction, and where their sum goes.
+     * The inputs of such a transaction, and their split into collateral, change and fee.
      *
-     * @param owner who may spend the collateral
+     * @param owner the address that may spend the collateral
      * @param change returns to {@code changeTo}; 0 for none
      */
     public record Funding(
@@ -40,7 +40,7 @@ public final class Registration {
             return coins.getFirst().outpoint();
         }
 
-        /** An output for each record, of which the last holds the collateral, and the change. */
+        /** Returns one output per record, with the collateral in the last, followed by any change. */
         public List<TxOutput> outputs(List<MembershipRecord> records) {
             List<TxOutput> outputs = new ArrayList<>();
             for (int i = 0; i < records.size(); i++) {
@@ -56,13 +56,13 @@ public final class Registration {
     }
 
     /**
-     * Chooses coins, with the least fee that the rules ask for them.
+     * Selects coins, with the minimum fee under the given rule set.
      *
-     * @param deposit earlier collateral, which is spent in any case
+     * @param deposit earlier collateral, which is always spent
      * @param locked the new collateral, or 0
-     * @param owner chooses who owns the collateral, given the owner of the largest coin. Under the second rule set,
-     *     collateral that stays at the address it came from costs only the minimum fee
-     * @throws WalletException if the coins do not suffice
+     * @param owner chooses the owner of the collateral, given the owner of the largest coin. From rule set 2,
+     *     collateral that stays at its source address costs only the minimum fee
+     * @throws WalletException if the coins are insufficient
      */
     public static Funding fund(
             List<Coin> coins,
@@ -101,7 +101,7 @@ public final class Registration {
         }
         Address changeTo = CoinSelection.largestFirst(coins).getFirst().owner();
         Address owner = chooseOwner.apply(changeTo);
-        // What is charged falls as the fee rises, so the least fee is found by bisection.
+        // The charged amount falls as the fee rises, so bisection finds the minimum fee.
         long low = Fees.MINIMUM;
         long high = rest + 1;
         while (low < high) {
@@ -135,15 +135,15 @@ public final class Registration {
     }
 
     /**
-     * The signed transaction whose first output carries a record, with a fee that is enough under any rule set. Use
-     * {@link #fund} where the rule set is known: it may ask for much less.
+     * Signs a transaction whose first output carries a membership record, with a fee that suffices under any rule set.
+     * Use {@link #fund} if the rule set is known: its fee may be much lower.
      *
-     * @param coins that may be spent now; they pay the fee too
-     * @param locked what the output holds: the collateral, or 0
-     * @param record made for the first output that the transaction spends
-     * @param change receives what is left over
-     * @param owners finds the signer of each coin's owner
-     * @throws WalletException if the coins do not suffice
+     * @param coins the spendable coins, which also pay the fee
+     * @param locked the value of the output: the collateral, or 0
+     * @param record creates the record, given the transaction's first input
+     * @param change the change address
+     * @param owners returns the signer for each coin's owner
+     * @throws WalletException if the coins are insufficient
      */
     public static PendingSpend sign(
             Hash chainId,

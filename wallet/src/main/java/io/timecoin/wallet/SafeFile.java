@@ -17,14 +17,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 
 /**
- * Replaces the content of the file that a path means: symbolic links are followed, and owner, group and mode are kept. The new
- * content is written beside the file and renamed over it, so a reader or a crash sees the old content or the new one.
+ * Replaces a file's content atomically, following symbolic links and preserving owner, group and mode. It writes a
+ * temporary file and renames it over the target, so a reader or a crash sees either the old or the new content.
  *
- * <p>A rename would cut a hard link, cannot replace a mount point, and loses an owner that this process may not assign. Such a
- * file is overwritten instead, while a complete copy named {@code .NAME.*.new} lies beside it.
+ * <p>A rename would break a hard link, cannot replace a mount point, and loses an owner that this process may not
+ * assign. Such a file is overwritten in place instead, while a complete copy named {@code .NAME.*.new} exists next to
+ * it.
  */
 public final class SafeFile {
-    /** As many symbolic links in a row as Linux follows. */
+    /** The longest chain of symbolic links that Linux follows. */
     private static final int MAX_LINKS = 40;
 
     private SafeFile() {}
@@ -34,7 +35,7 @@ public final class SafeFile {
         write(file, content, true);
     }
 
-    /** As {@link #write(Path, byte[])}, without waiting for the disk. */
+    /** Like {@link #write(Path, byte[])}, but without fsync. */
     public static void writeUnsynced(Path file, byte[] content) throws IOException {
         write(file, content, false);
     }
@@ -59,8 +60,7 @@ public final class SafeFile {
             }
             Files.delete(fresh);
         }
-        // The name is on disk only when the folder is. Only POSIX systems let a folder be opened
-        // for that.
+        // The rename is durable only after the directory is synced, which only POSIX systems allow.
         if (sync && isPosix()) {
             try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
                 channel.force(true);
@@ -68,7 +68,7 @@ public final class SafeFile {
         }
     }
 
-    /** False if the file has to be overwritten instead. */
+    /** Renames the temporary file over the target, or returns false if the target must be overwritten in place. */
     private static boolean rename(Path fresh, Path file) throws IOException {
         boolean exists = Files.exists(file);
         if (exists && (isHardLinked(file) || !copyAccess(file, fresh))) {
@@ -103,7 +103,7 @@ public final class SafeFile {
         }
     }
 
-    /** Gives one file the owner, group and mode of another; false if this process may not. */
+    /** Copies owner, group and mode from one file to another. Returns false if this process lacks permission. */
     static boolean copyAccess(Path from, Path to) throws IOException {
         if (!isPosix()) {
             return true;
@@ -127,7 +127,7 @@ public final class SafeFile {
         }
     }
 
-    /** The path after its symbolic links, whether or not a file is there. */
+    /** Resolves symbolic links, even if the target does not exist. */
     static Path target(Path path) throws IOException {
         Path file = path;
         for (int links = 0; Files.isSymbolicLink(file); links++) {
@@ -139,7 +139,7 @@ public final class SafeFile {
         return file;
     }
 
-    /** The folder that holds a file. */
+    /** Returns the parent directory of a file. */
     static Path folderOf(Path file) {
         return Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file has a folder");
     }

@@ -14,16 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Makes signed transactions of payments. */
+/** Builds and signs payment transactions. */
 public final class Spending {
     private Spending() {}
 
     /**
-     * The signed transaction of a payment.
+     * Signs the transaction for a payment.
      *
-     * @param chainId of the network for which it is signed
-     * @param change receives what is left over
-     * @param owners finds the signer of each coin's owner
+     * @param chainId the genesis hash of the target chain
+     * @param change the change address
+     * @param owners returns the signer for each coin's owner
      */
     public static PendingSpend sign(
             Hash chainId,
@@ -41,9 +41,9 @@ public final class Spending {
     }
 
     /**
-     * The signed transaction that spends coins for any outputs; what these leave over is the fee.
+     * Signs a transaction with arbitrary outputs. The value that the outputs leave over is the fee.
      *
-     * @param owners finds the signer of each coin's owner
+     * @param owners returns the signer for each coin's owner
      */
     public static PendingSpend sign(
             Hash chainId,

@@ -17,15 +17,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a wallet holds. Immutable: each change makes another one, which {@link WalletFile} stores.
+ * The immutable content of a wallet. Each change returns a new instance, which {@link WalletFile} stores.
  *
- * @param chainId hash of the network's genesis block: what this wallet signs is worth nothing elsewhere
- * @param mnemonic from which the first {@code derived} keys are made
- * @param derived how many addresses have been given out; at least 1
- * @param imported seeds of keys that came from elsewhere, which the mnemonic does not bring back
- * @param pending what was signed and is not known to be final yet, oldest first
- * @param book labels, and addresses to watch
- * @param orders payments that have an id or a pending transaction, oldest first
+ * @param chainId the genesis hash; the wallet's signatures are valid only on this chain
+ * @param mnemonic the recovery phrase, from which the first {@code derived} keys are derived
+ * @param derived the number of addresses issued; at least 1
+ * @param imported seeds of imported keys, which the recovery phrase does not restore
+ * @param pending signed transactions that are not yet known to be final, oldest first
+ * @param book labels and watch-only addresses
+ * @param orders payments that have an ID or a pending transaction, oldest first
  */
 public record Wallet(
         NetworkType network,
@@ -36,7 +36,7 @@ public record Wallet(
         List<PendingSpend> pending,
         AddressBook book,
         List<Order> orders) {
-    /** Derived addresses of one wallet. Each command derives all their keys, which takes seconds at this limit. */
+    /** Maximum number of derived addresses. Each command derives all their keys, which takes seconds at this limit. */
     public static final int MAX_ADDRESSES = 100_000;
 
     public Wallet {
@@ -49,7 +49,7 @@ public record Wallet(
         orders = List.copyOf(orders);
     }
 
-    /** A wallet without orders. */
+    /** Creates a wallet without orders. */
     public Wallet(
             NetworkType network,
             Hash chainId,
@@ -61,7 +61,7 @@ public record Wallet(
         this(network, chainId, mnemonic, derived, imported, pending, book, List.of());
     }
 
-    /** A wallet that knows nothing of addresses. */
+    /** Creates a wallet with an empty address book and no orders. */
     public Wallet(
             NetworkType network,
             Hash chainId,
@@ -72,12 +72,12 @@ public record Wallet(
         this(network, chainId, mnemonic, derived, imported, pending, AddressBook.EMPTY);
     }
 
-    /** A wallet with one address. */
+    /** Creates a wallet with one address. */
     public static Wallet create(NetworkType network, Hash chainId, Mnemonic mnemonic) {
         return new Wallet(network, chainId, mnemonic, 1, List.of(), List.of());
     }
 
-    /** Every key by its address: the derived ones in their order, then the imported ones. */
+    /** Returns every key by address: the derived ones in order, then the imported ones. */
     public Map<Address, OwnedKey> keys() {
         return keys(new DerivedKeys(this));
     }
@@ -94,7 +94,7 @@ public record Wallet(
         return KeyDerivation.addresses(mnemonic.seed(), network, from, to);
     }
 
-    /** The outputs that pending spends use up. */
+    /** Returns the outputs that pending transactions spend. */
     public Set<OutPoint> reserved() {
         Set<OutPoint> reserved = new LinkedHashSet<>();
         for (PendingSpend spend : pending) {
@@ -109,12 +109,12 @@ public record Wallet(
         return pending.stream().filter(spend -> spend.txid().equals(txid)).findFirst();
     }
 
-    /** The same wallet with one more address. */
+    /** Returns a copy with one more derived address. */
     public Wallet withNewAddress() {
         return withDerived(derived + 1);
     }
 
-    /** The same wallet with so many derived addresses. */
+    /** Returns a copy with {@code count} derived addresses. */
     public Wallet withDerived(int count) {
         return new Wallet(network, chainId, mnemonic, count, imported, pending, book, orders);
     }
@@ -124,7 +124,7 @@ public record Wallet(
         return orders.stream().filter(order -> order.id().equals(Optional.of(id))).findFirst();
     }
 
-    /** The same wallet with a key from elsewhere, not only watched any more; itself if it has the key already. */
+    /** Returns a copy with an imported key, whose address stops being watch-only. A known key changes nothing. */
     public Wallet withImported(Bytes seed) {
         if (keys().containsKey(OwnedKey.of(seed).address(network))) {
             return this;
@@ -143,15 +143,15 @@ public record Wallet(
     }
 
     /**
-     * The same wallet, which remembers what it has signed.
+     * Returns a copy that records a signed transaction as pending.
      *
-     * @throws IllegalArgumentException if another pending spend uses one of the inputs
+     * @throws IllegalArgumentException if another pending transaction spends one of its inputs
      */
     public Wallet withPending(PendingSpend spend) {
         return pending(spend.txid()).isPresent() ? this : with(pendingWith(List.of(spend)), orders);
     }
 
-    /** The same wallet with an order, in place of the one with its id, and the transactions just signed for it. */
+    /** Returns a copy with an order, replacing any with the same ID, and with its newly signed transactions. */
     Wallet withOrder(Order order, List<PendingSpend> signed) {
         if (signed.isEmpty()) {
             return this;
@@ -175,12 +175,12 @@ public record Wallet(
         return Stream.concat(pending.stream(), signed.stream()).toList();
     }
 
-    /** The same wallet without a spend that is final. Its order counts it as paid. */
+    /** Returns a copy without a pending transaction that has become final. Its order counts it as paid. */
     public Wallet withoutPending(Hash txid) {
         return with(pending.stream().filter(spend -> !spend.txid().equals(txid)).toList(), orders);
     }
 
-    /** The same wallet without a spend that the network will never accept. Its order may be paid again. */
+    /** Returns a copy without a transaction that can never become final. Its order may be paid again. */
     public Wallet withoutFailed(Hash txid) {
         List<Order> reopened =
                 orders.stream()
@@ -205,12 +205,12 @@ public record Wallet(
         return new Wallet(network, chainId, mnemonic, derived, imported, spends, book, kept);
     }
 
-    /** The same wallet, which knows this of addresses. */
+    /** Returns a copy with another address book. */
     public Wallet withBook(AddressBook changed) {
         return new Wallet(network, chainId, mnemonic, derived, imported, pending, changed, orders);
     }
 
-    /** Says nothing about the secrets. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return "Wallet(" + derived + " derived and " + imported.size() + " imported keys)";

@@ -10,7 +10,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
-/** Encrypts with AES-256-GCM under a key that Argon2id makes of a passphrase; it is made once and kept. */
+/** Encrypts with AES-256-GCM under a key that is derived once from a passphrase with Argon2id. */
 final class WalletCipher {
     static final int SALT_BYTES = 16;
     static final int NONCE_BYTES = 12;
@@ -25,16 +25,16 @@ final class WalletCipher {
     }
 
     /**
-     * What a guess of the passphrase costs.
+     * The Argon2id cost parameters.
      *
-     * @param memoryKib of each guess
-     * @param iterations over that memory
+     * @param memoryKib memory per derivation, in KiB
+     * @param iterations number of passes over that memory
      */
     record Cost(int memoryKib, int iterations) {
-        /** The second choice of RFC 9106 §4: 64 MiB, three passes; about half a second. */
+        /** The second recommended option of RFC 9106 §4: 64 MiB and three passes; about half a second. */
         static final Cost USUAL = new Cost(64 * 1_024, 3);
 
-        /** Above this a file would stop the machine, not its reader. */
+        /** Limits the cost, so that a crafted file cannot exhaust the machine's memory. */
         private static final int MAX_MEMORY_KIB = 1 << 20;
 
         private static final int MAX_ITERATIONS = 64;
@@ -70,7 +70,7 @@ final class WalletCipher {
         return bytes;
     }
 
-    /** @param nonce never used before with this key */
+    /** @param nonce must never be reused with this key */
     byte[] encrypt(byte[] plain, byte[] nonce, byte[] header) {
         try {
             return run(Cipher.ENCRYPT_MODE, plain, nonce, header);
@@ -80,8 +80,8 @@ final class WalletCipher {
     }
 
     /**
-     * @param header what stood beside the content when it was encrypted
-     * @throws AEADBadTagException if the key, the header or the content is another one
+     * @param header the associated data that was passed to {@link #encrypt}
+     * @throws AEADBadTagException if the key is wrong, or the header or the content was modified
      */
     byte[] decrypt(byte[] content, byte[] nonce, byte[] header) throws AEADBadTagException {
         try {

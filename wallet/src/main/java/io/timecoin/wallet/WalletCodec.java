@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The content of a wallet as JSON, as it stands encrypted in the file. */
+/** Converts a wallet to and from the JSON that is stored encrypted in its file. */
 final class WalletCodec {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -50,7 +50,7 @@ final class WalletCodec {
         }
     }
 
-    /** @throws IllegalArgumentException if it is something else */
+    /** @throws IllegalArgumentException if the JSON is not a valid wallet */
     static Wallet read(byte[] json) {
         JsonNode root;
         try {
@@ -112,7 +112,7 @@ final class WalletCodec {
                 .toList();
     }
 
-    /** Version 1.0 wrote none. */
+    /** Reads the address book, which files of release 1.0.0 lack. */
     private static AddressBook book(JsonNode root) {
         Map<Address, String> labels = new LinkedHashMap<>();
         root.path("labels")

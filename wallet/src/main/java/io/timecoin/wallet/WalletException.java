@@ -1,21 +1,21 @@
 package io.timecoin.wallet;
 
-/** Something about a wallet that its owner can mend. Nothing was changed. */
+/** Reports a wallet error that the user can fix. The failed operation changed nothing. */
 public final class WalletException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
 
-    /** What is wrong, for programs. */
+    /** The machine-readable cause of the error. */
     public enum Reason {
-        /** The file is not there, or is there already. */
+        /** The file does not exist, or already exists. */
         FILE,
         WRONG_PASSPHRASE,
-        /** The file is no wallet, or has been changed by something else. */
+        /** The file is not a wallet, or is corrupt. */
         DAMAGED,
         /** Another process has the wallet open, or is spending its coins. */
         IN_USE,
-        /** The words, the key, the address or the amount is not one. */
+        /** The recovery phrase, passphrase, key, address or amount is invalid. */
         BAD_INPUT,
         INSUFFICIENT_FUNDS,
         /** The node cannot confirm a payment or a cursor: it is behind or pruned, or a rewind has dropped it. */

@@ -25,8 +25,8 @@ import java.util.function.UnaryOperator;
 import javax.crypto.AEADBadTagException;
 
 /**
- * A wallet on disk, open: the content is encrypted (AES-256-GCM under an Argon2id key), and one process at a time has it.
- * Every change is on disk when the call that makes it returns; a failure at any moment leaves the content before it.
+ * An open wallet file, encrypted with AES-256-GCM under an Argon2id key and locked against other processes. Each change
+ * is durable when its call returns, and a crash during a change preserves the previous content.
  */
 public final class WalletFile implements AutoCloseable {
     private static final int FORMAT = 1;
@@ -34,7 +34,7 @@ public final class WalletFile implements AutoCloseable {
     private static final String CIPHER = "AES-256-GCM";
     private static final int MIN_PASSPHRASE = 8;
 
-    /** Bytes: room for a pending sweep of half a million coins, or as many payment ids. */
+    /** Maximum file size in bytes: enough for a pending sweep of half a million coins, or as many payment IDs. */
     private static final int MAX_SIZE = 256 << 20;
 
     private static final JsonMapper JSON =
@@ -54,7 +54,7 @@ public final class WalletFile implements AutoCloseable {
     private Wallet wallet;
     private Optional<DerivedKeys> derivedKeys = Optional.empty();
 
-    /** What stands beside the content, and is protected by it: format, key derivation and salt. */
+    /** The plaintext header, authenticated as associated data: format, key derivation parameters and salt. */
     private record Header(WalletCipher.Cost cost, Bytes salt) {
         ObjectNode toJson() {
             ObjectNode json = JSON.createObjectNode().put("format", FORMAT).put("cipher", CIPHER);
@@ -99,9 +99,9 @@ public final class WalletFile implements AutoCloseable {
     }
 
     /**
-     * Makes a new file; never replaces one.
+     * Creates a new wallet file. Never overwrites an existing one.
      *
-     * @throws WalletException if there is a file already, or the passphrase is too short
+     * @throws WalletException if the file already exists, or the passphrase is too short
      * @throws IOException if it cannot be written
      */
     public static WalletFile create(Path file, Wallet wallet, char[] passphrase)
@@ -153,9 +153,9 @@ public final class WalletFile implements AutoCloseable {
     }
 
     /**
-     * Opens a file, as {@link #open(Path, char[], BooleanSupplier)} does for a passphrase that is not typed.
+     * Opens a file with a non-interactive passphrase; see {@link #open(Path, char[], BooleanSupplier)}.
      *
-     * @throws WalletException if the passphrase is wrong, the file is no wallet or damaged, or another process has it
+     * @throws WalletException if the passphrase is wrong, or the file is missing, corrupt or locked by another process
      */
     public static WalletFile open(Path file, char[] passphrase)
             throws WalletException, IOException {
@@ -163,12 +163,12 @@ public final class WalletFile implements AutoCloseable {
     }
 
     /**
-     * Opens a file. It is only read, except once where version 1.0.0 had encrypted it under a passphrase in another
-     * encoding: then it is encrypted anew, and opens from then on by the right letters only.
+     * Opens a file without modifying it, unless release 1.0.0 encrypted it under a differently encoded passphrase. Such
+     * a file is re-encrypted once, and then opens only with the exact passphrase.
      *
-     * @param certain asked before that: such a file may have opened although a letter beyond ASCII is wrong, so a passphrase
-     *     that was typed should be typed again. If false, nothing is changed and the file stays closed
-     * @throws WalletException if the passphrase is wrong, the file is no wallet or damaged, or another process has it
+     * @param certain called before re-encrypting. Such a file may open despite a wrong non-ASCII character, so a typed
+     *     passphrase should be confirmed. If it returns false, the file stays unchanged and closed
+     * @throws WalletException if the passphrase is wrong, or the file is missing, corrupt or locked by another process
      */
     public static WalletFile open(Path path, char[] passphrase, BooleanSupplier certain)
             throws WalletException, IOException {
@@ -220,7 +220,7 @@ public final class WalletFile implements AutoCloseable {
                         + " was changed by something else; nothing was touched");
     }
 
-    /** Nothing if the secret is another one. */
+    /** Returns empty if the secret is wrong. */
     private static Optional<WalletFile> decrypt(
             Path file, FileChannel lock, JsonNode json, Bytes secret) {
         Header header = Header.of(json);
@@ -238,17 +238,17 @@ public final class WalletFile implements AutoCloseable {
         }
     }
 
-    /** Whether opening it has encrypted it anew, see {@link #open(Path, char[], BooleanSupplier)}. */
+    /** Whether the file was re-encrypted on opening; see {@link #open(Path, char[], BooleanSupplier)}. */
     public boolean renewed() {
         return renewed;
     }
 
-    /** What the wallet holds now. */
+    /** Returns the current content of the wallet. */
     public Wallet wallet() {
         return wallet;
     }
 
-    /** {@link Wallet#keys}, without deriving a key again while this file is open. */
+    /** Like {@link Wallet#keys}, but caches derived keys while this file is open. */
     Map<Address, OwnedKey> keys() {
         DerivedKeys known =
                 derivedKeys
@@ -259,9 +259,9 @@ public final class WalletFile implements AutoCloseable {
     }
 
     /**
-     * Changes what the wallet holds; the change is on disk when this returns.
+     * Applies a change to the wallet, stores it durably and returns the new content.
      *
-     * @throws IOException if it cannot be written; then nothing has changed
+     * @throws IOException if the file cannot be written; the wallet is then unchanged
      */
     public Wallet update(UnaryOperator<Wallet> change) throws IOException {
         Wallet changed = change.apply(wallet);
@@ -313,14 +313,14 @@ public final class WalletFile implements AutoCloseable {
         }
     }
 
-    /** Of a file beside it: the wallet's own is replaced by each change. */
+    /** Locks a separate lock file, because each change replaces the wallet file itself. */
     private static FileChannel lock(Path file) throws WalletException, IOException {
         Path beside = file.resolveSibling(file.getFileName() + ".lock");
         boolean missing = Files.notExists(beside);
         FileChannel channel =
                 FileChannel.open(beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (missing && Files.exists(file)) {
-            // A lock file that root leaves behind must not shut the wallet's owner out.
+            // A lock file left behind by root must not lock out the wallet's owner.
             SafeFile.copyAccess(file, beside);
             beside.toFile().setWritable(true);
         }
@@ -346,7 +346,7 @@ public final class WalletFile implements AutoCloseable {
         return Base64.getDecoder().decode(base64.asText());
     }
 
-    /** Lets others open the wallet. */
+    /** Releases the lock on the wallet file. */
     @Override
     public void close() throws IOException {
         lock.close();

@@ -11,9 +11,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** What a wallet needs from a node. The wallet itself opens no connection. */
+/** The node operations that a wallet needs. The wallet library opens no connections itself. */
 public interface WalletNode {
-    /** An output that no final transaction spends, and what keeps its owner from spending it. */
+    /** An output that no final transaction spends, with the reason why it is not spendable, if any. */
     record Output(Coin coin, Optional<Hold> hold) {}
 
     /** Why an output is not spendable. */
@@ -27,7 +27,7 @@ public interface WalletNode {
 
     /** The node did not accept a transaction. */
     record Refusal(Kind kind, String message) {
-        /** What a refusal says about a later attempt. */
+        /** The category of a rejection, which determines whether a retry can succeed. */
         public enum Kind {
             /** The transaction breaks a rule. */
             INVALID,
@@ -38,14 +38,14 @@ public interface WalletNode {
         }
     }
 
-    /** How far a transaction has come, as this node sees it. */
+    /** The status of a transaction on this node. */
     enum Status {
         UNKNOWN,
         PENDING,
         FINAL
     }
 
-    /** Every output of these addresses, however many there are. */
+    /** Returns all outputs of these addresses that no final transaction spends, without a page limit. */
     List<Output> outputs(Collection<Address> owners) throws NodeException, InterruptedException;
 
     /** Whether any of these addresses has ever been paid. */
@@ -54,7 +54,7 @@ public interface WalletNode {
     /** The rule set in force, which decides the fee. */
     RuleSet rules() throws NodeException, InterruptedException;
 
-    /** Submits a transaction, for the first time or again; empty if the node accepts it. */
+    /** Submits or resubmits a transaction. Returns the rejection, or empty if the node accepts it. */
     Optional<Refusal> submit(Transaction transaction) throws NodeException, InterruptedException;
 
     Status status(Hash txid) throws NodeException, InterruptedException;
@@ -62,7 +62,7 @@ public interface WalletNode {
     /** The final transaction that spends an output, if the node knows one. */
     Optional<Hash> finalSpender(OutPoint output) throws NodeException, InterruptedException;
 
-    /** Whether the node lacks old blocks, so that a transaction which it does not know may be final all the same. */
+    /** Whether the node has pruned old blocks, in which case a transaction that it does not know may still be final. */
     default boolean isPruned() throws NodeException, InterruptedException {
         return false;
     }

@@ -1,4 +1,4 @@
-/** A person's keys and coins: where they are kept, how they are made again from words, which ones pay for what. */
+/** Implements the wallet: key derivation, the encrypted wallet file, coin selection and sending payments. */
 @NullMarked
 package io.timecoin.wallet;
 

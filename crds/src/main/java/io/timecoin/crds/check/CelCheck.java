@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class CelCheck {
 
-    /** The rules of a schema, and of what lies within it; branches without rules are left out. */
+    /** The rules of a schema and its children. Branches without rules are omitted. */
     private record Rules(List<CelRule> here, Map<String, Rules> ofFields, Optional<Rules> ofItems) {
 
         boolean isEmpty() {
@@ -29,7 +29,7 @@ final class CelCheck {
         rules = compile(KubernetesFunctions.cel(), definition);
     }
 
-    /** The rules that a document breaks; {@code old} is missing for a new one. */
+    /** Returns the violated rules. {@code old} is a missing node when the resource is being created. */
     List<Problem> check(JsonNode document, JsonNode old) {
         List<Problem> problems = new ArrayList<>();
         check(rules, document, old, FieldPath.ROOT, problems);

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A compiled rule of the CRD.
+ * A compiled CEL validation rule of the CRD.
  *
- * @param fieldPath the field that the message is about, from where the rule stands: {@code .image}; may be empty
- * @param aboutChanges whether it compares with the old value
+ * @param fieldPath the field to report, relative to the rule's schema, such as {@code .image}; may be empty
+ * @param aboutChanges whether it is a transition rule, which reads {@code oldSelf}
  */
 record CelRule(Program program, String message, String fieldPath, boolean aboutChanges) {
 
@@ -32,8 +32,8 @@ record CelRule(Program program, String message, String fieldPath, boolean aboutC
     }
 
     /**
-     * Whether the rule holds for a value; one about changes holds where there is no old value. A value that it can make
-     * nothing of, such as a time zone that does not exist, breaks it, as for an API server.
+     * Whether a value satisfies the rule. A transition rule passes if there is no old value. An evaluation error, such
+     * as an unknown time zone, fails the rule, as on an API server.
      */
     boolean holds(JsonNode value, JsonNode old) {
         if (aboutChanges && old.isMissingNode()) {

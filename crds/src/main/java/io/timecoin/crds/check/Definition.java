@@ -10,14 +10,14 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * The committed CRD, as a schema of whole documents: with apiVersion, kind and metadata, which a CRD leaves to the API
- * server.
+ * Loads the bundled CRD as a schema for whole manifests. It adds apiVersion, kind and metadata, which a CRD leaves to
+ * the API server.
  */
 final class Definition {
 
     private static final String RESOURCE = "/io/timecoin/crds/timenetworks.time-coin.io.yaml";
 
-    /** The fields of metadata that people may write or find in what a cluster gives them. */
+    /** The metadata fields that users may set or that an API server returns. */
     private static final List<String> METADATA =
             List.of(
                     "annotations",
@@ -43,7 +43,7 @@ final class Definition {
         JsonNode version = crd.at("/spec/versions/0");
         ObjectNode schema = version.at("/schema/openAPIV3Schema").deepCopy();
         refuseUnknownFields(schema);
-        // The default of the status is for readers of an API server; a document has none.
+        // The status default is meant for API server clients; it must not be added to a manifest.
         schema.withObject("/properties/status").remove("default");
         ObjectNode properties = JsonNodeFactory.instance.objectNode();
         properties.set(

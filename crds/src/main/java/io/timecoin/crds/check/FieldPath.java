@@ -1,6 +1,6 @@
 package io.timecoin.crds.check;
 
-/** Paths of fields as Kubernetes writes them: {@code spec.masternodes[1].name}. */
+/** Builds field paths in Kubernetes notation, such as {@code spec.masternodes[1].name}. */
 final class FieldPath {
 
     static final String ROOT = "";
@@ -15,7 +15,7 @@ final class FieldPath {
         return parent + "[" + index + "]";
     }
 
-    /** A path that a rule names from where it stands, with a leading dot. */
+    /** Resolves a rule's relative {@code fieldPath}, which starts with a dot. */
     static String within(String parent, String fieldPath) {
         return fieldPath.isEmpty() ? parent : field(parent, fieldPath.substring(1));
     }

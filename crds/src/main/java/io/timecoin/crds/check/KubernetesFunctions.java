@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** The CEL of an API server, as far as the rules of the CRD use it: the standard, and {@code sum}, {@code replace} and {@code quantity}. */
+/** Provides the CRD's CEL environment: standard CEL, plus the Kubernetes sum, replace and quantity functions. */
 final class KubernetesFunctions {
 
     private static final OpaqueType QUANTITY = OpaqueType.create("kubernetes.Quantity");
@@ -21,7 +21,7 @@ final class KubernetesFunctions {
 
     private KubernetesFunctions() {}
 
-    /** CEL with the variables {@code self} and {@code oldSelf}; rules answer true or false. */
+    /** Returns a CEL environment for boolean rules over {@code self} and {@code oldSelf}. */
     static Cel cel() {
         return CelFactory.plannerCelBuilder()
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)

@@ -29,7 +29,7 @@ final class SchemaCheck {
                         .getSchema(definition);
     }
 
-    /** In Go's expressions, which an API server uses, {@code $} is the very end; in Java's a line break may follow. */
+    /** In Go, which the API server uses, {@code $} matches only at the end; in Java, a line break may follow. */
     private static RegularExpression regularExpression(String regex) {
         Pattern pattern =
                 Pattern.compile(
@@ -39,7 +39,7 @@ final class SchemaCheck {
         return text -> pattern.matcher(text).find();
     }
 
-    /** What is wrong with the structure; of a document of another kind only that. */
+    /** Returns the schema violations. If apiVersion or kind is wrong, only that is reported. */
     List<Problem> check(JsonNode document) {
         List<Problem> problems = problems(document);
         List<Problem> ofKind = problems.stream().filter(SchemaCheck::isAboutKind).toList();

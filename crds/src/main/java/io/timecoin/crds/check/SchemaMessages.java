@@ -5,10 +5,10 @@ import com.networknt.schema.Error;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** Says what is wrong with a value and what is allowed, in a person's words. */
+/** Turns schema violations into readable messages that say what is wrong and what is allowed. */
 final class SchemaMessages {
 
-    /** Longer values are cut in messages. */
+    /** Longer values are truncated in messages. */
     private static final int SHOWN_CHARACTERS = 80;
 
     private SchemaMessages() {}
@@ -53,7 +53,7 @@ final class SchemaMessages {
         };
     }
 
-    /** {@code 90 s} and {@code 10 Gi} are what people write and Kubernetes does not read. */
+    /** Suggests the valid form of a value such as {@code 10 Gi}, which Kubernetes rejects because of the space. */
     private static String withoutBlanks(JsonNode value, JsonNode schema) {
         String joined = value.asText().replace(" ", "");
         return !joined.equals(value.asText()) && joined.matches(schema.path("pattern").asText())
@@ -105,7 +105,7 @@ final class SchemaMessages {
         return low ? number(schema, lowest) + " or more" : number(schema, highest) + " or less";
     }
 
-    /** Generated bounds are written 1000.0. */
+    /** Formats a bound without the trailing zero that the CRD generator writes, as in 1000.0. */
     private static String number(JsonNode schema, String name) {
         return schema.path(name).decimalValue().stripTrailingZeros().toPlainString();
     }

@@ -9,9 +9,9 @@ import io.timecoin.crds.v1alpha1.UnreadableField;
 import java.util.List;
 
 /**
- * Decides whether a document is a valid TimeNetwork, by the rules of the committed CRD and in the order of an API
- * server: unknown fields and wrong structure first, with defaults filled in, then the CEL rules. Safe for use by several
- * threads; making one compiles the rules, so keep it.
+ * Validates a TimeNetwork manifest against the bundled CRD, in the same order as an API server: it applies defaults,
+ * checks the schema and unknown fields, then evaluates the CEL rules. Thread-safe. The constructor compiles the rules,
+ * so reuse the instance.
  */
 public final class TimeNetworkChecker {
 
@@ -29,12 +29,12 @@ public final class TimeNetworkChecker {
         return check(document, MissingNode.getInstance());
     }
 
-    /** Checks YAML or JSON text that is to replace a network: what cannot change must not. */
+    /** Checks YAML or JSON text as an update of a network, including the rules for immutable fields. */
     public CheckResult checkUpdate(TimeNetwork old, String text) {
         return check(text, TimeNetworkCodec.toTree(old));
     }
 
-    /** Checks a document that is to replace a network: what cannot change must not. */
+    /** Checks a document as an update of a network, including the rules for immutable fields. */
     public CheckResult checkUpdate(TimeNetwork old, JsonNode document) {
         return check(document, TimeNetworkCodec.toTree(old));
     }

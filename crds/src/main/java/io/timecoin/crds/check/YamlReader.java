@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the one document of a YAML or JSON text. */
+/** Parses YAML or JSON text that must contain exactly one document. */
 final class YamlReader {
 
-    /** Thrown for a text that holds no single document; the message is for people. */
+    /** Thrown unless the text is exactly one valid document. The message is meant for the user. */
     static final class UnreadableException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -65,7 +65,7 @@ final class YamlReader {
         };
     }
 
-    /** The tree model would take an alias for a text. */
+    /** Rejects aliases, which Jackson's tree model would read as strings. */
     private static void refuseAliases(String text) throws IOException, UnreadableException {
         try (YAMLParser parser = MAPPER.getFactory().createParser(text)) {
             while (parser.nextToken() != null) {
@@ -78,7 +78,7 @@ final class YamlReader {
         }
     }
 
-    /** The parser's message without its drawing of the place. */
+    /** Returns the parser's message without its source excerpt. */
     private static String reason(JsonProcessingException e) {
         return e.getOriginalMessage()
                 .lines()
@@ -86,7 +86,7 @@ final class YamlReader {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Exceeded limits have no place. */
+    /** Formats a position as a message prefix. Errors about exceeded limits have none. */
     private static String place(@Nullable JsonLocation location) {
         return location == null
                 ? ""

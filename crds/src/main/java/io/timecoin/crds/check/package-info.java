@@ -1,6 +1,6 @@
 /**
- * Checks a document of people against the CRD itself, as an API server would: unknown fields, defaults, schema, CEL
- * rules. So there is one set of rules, with and without a cluster.
+ * Validates manifests against the CRD as an API server would: unknown fields, defaults, schema and CEL rules. The same
+ * rules therefore apply with and without a cluster.
  */
 @NullMarked
 package io.timecoin.crds.check;

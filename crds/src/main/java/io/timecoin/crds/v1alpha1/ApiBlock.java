@@ -9,9 +9,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a record that is a block of the resource. Absent and empty values are left out of the JSON. Unknown fields are
- * skipped by the reader, so that an older program can read what a newer one wrote; people's typing errors are the
- * checker's task.
+ * Marks a record as a nested object of the resource. Null and empty values are omitted from the JSON. Unknown fields
+ * are ignored on reading, so that an older program can read what a newer one wrote; the manifest validator catches
+ * typos.
  */
 @JacksonAnnotationsInside
 @JsonInclude(JsonInclude.Include.NON_EMPTY)

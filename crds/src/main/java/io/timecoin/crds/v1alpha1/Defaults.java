@@ -3,14 +3,14 @@ package io.timecoin.crds.v1alpha1;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Map;
 
-/** The blocks that people leave out. */
+/** Creates the default values of omitted spec objects. */
 public final class Defaults {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private Defaults() {}
 
-    /** The block that an empty object stands for: all of its fields have their defaults. */
+    /** Returns the instance that an empty JSON object yields, with every field at its default. */
     public static <T> T of(Class<T> block) {
         return MAPPER.convertValue(Map.of(), block);
     }

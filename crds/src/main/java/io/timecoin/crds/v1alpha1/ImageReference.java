@@ -11,16 +11,16 @@ import java.util.regex.Pattern;
  */
 public record ImageReference(String name, String tag) {
 
-    /** The form that the CRD's rule on {@code spec.image} asks for. */
+    /** The pattern that the CRD requires of {@code spec.image}. */
     public static final String PATTERN =
             "^[a-z0-9]+([._-]+[a-z0-9]+)*(:[0-9]+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@sha256:[a-f0-9]{64})?|@sha256:[a-f0-9]{64})$";
 
     private static final Pattern FORM = Pattern.compile(PATTERN);
 
     /**
-     * Name and tag of an image.
+     * Parses an image reference.
      *
-     * @throws IllegalArgumentException when the text has neither a tag nor a digest
+     * @throws IllegalArgumentException if it is malformed, or has neither a tag nor a digest
      */
     public static ImageReference parse(String image) {
         Matcher matcher = FORM.matcher(image);

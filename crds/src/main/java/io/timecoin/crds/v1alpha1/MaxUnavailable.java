@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** The widest wave that the writer of a network allows: {@code Quorum}, a number of masternodes, or a percentage of them. */
+/** The maximum wave size of a rollout: {@code Quorum}, a number of masternodes, or a percentage of them. */
 public sealed interface MaxUnavailable {
 
-    /** As many as the quorum can spare. */
+    /** As many masternodes as can be down without losing the quorum. */
     record Quorum() implements MaxUnavailable {
         @JsonValue
         @Override
@@ -39,9 +39,9 @@ public sealed interface MaxUnavailable {
     }
 
     /**
-     * The bound that a JSON value stands for.
+     * Parses a JSON integer or string.
      *
-     * @throws IllegalArgumentException for a value of another form
+     * @throws IllegalArgumentException if the value is invalid
      */
     @JsonCreator
     static MaxUnavailable parse(JsonNode value) {
@@ -49,9 +49,9 @@ public sealed interface MaxUnavailable {
     }
 
     /**
-     * The bound that a text stands for.
+     * Parses {@code Quorum} or a percentage.
      *
-     * @throws IllegalArgumentException for a text of another form
+     * @throws IllegalArgumentException for any other text
      */
     static MaxUnavailable parse(String text) {
         if (text.equals("Quorum")) {
@@ -66,7 +66,7 @@ public sealed interface MaxUnavailable {
                         + "\" is none of: Quorum, a number of masternodes, a percentage such as 25%");
     }
 
-    /** How many of so many masternodes a wave may hold before quorum is asked. */
+    /** Returns the maximum wave size for this many masternodes, before the quorum limit is applied. */
     default int limit(int masternodes) {
         return switch (this) {
             case Quorum() -> masternodes;

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** A whole percentage from 0 to 100, written {@code 80%}. */
 public record Percent(int value) {
 
-    /** The form in the schema. */
+    /** The pattern in the CRD schema. */
     public static final String PATTERN = "^(100|[0-9]{1,2})%$";
 
     private static final Pattern FORM = Pattern.compile("(100|[0-9]{1,2})%");
@@ -20,9 +20,9 @@ public record Percent(int value) {
     }
 
     /**
-     * The percentage that a text such as {@code 80%} stands for.
+     * Parses a percentage such as {@code 80%}.
      *
-     * @throws IllegalArgumentException when the text has another form
+     * @throws IllegalArgumentException if the text is malformed
      */
     @JsonCreator
     public static Percent parse(String text) {
@@ -39,7 +39,7 @@ public record Percent(int value) {
         return Math.toIntExact((long) whole * value / 100);
     }
 
-    /** Whether so many of so many reach this share. Of none, none is enough. */
+    /** Whether {@code part} is at least this percentage of {@code whole}. Zero of zero qualifies. */
     public boolean isReachedBy(long part, long whole) {
         return Math.multiplyExact(part, 100L) >= Math.multiplyExact(whole, (long) value);
     }

@@ -11,7 +11,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import java.io.Serial;
 
-/** A network of TIME Coin masternodes: what it should be, and what was seen of it. */
+/** The custom resource for a network of TIME Coin masternodes, with its desired spec and observed status. */
 @Group("time-coin.io")
 @Version("v1alpha1")
 @ShortNames("tnet")

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.UncheckedIOException;
 
-/** A TimeNetwork as text, for programs that have no Kubernetes client. Text of people goes through the checker instead. */
+/** Converts a TimeNetwork to and from JSON or YAML without a Kubernetes client. Use the checker for user input. */
 public final class TimeNetworkCodec {
 
     private static final ObjectMapper JSON =
@@ -30,34 +30,34 @@ public final class TimeNetworkCodec {
 
     private TimeNetworkCodec() {}
 
-    /** Indented JSON. */
+    /** Serializes a network as indented JSON. */
     public static String toJson(TimeNetwork network) {
         return write(JSON, network);
     }
 
-    /** YAML as people write it. */
+    /** Serializes a network as YAML with minimal quoting. */
     public static String toYaml(TimeNetwork network) {
         return write(YAML, network);
     }
 
-    /** The JSON tree. */
+    /** Converts a network to a JSON tree. */
     public static JsonNode toTree(TimeNetwork network) {
         return JSON.valueToTree(network);
     }
 
     /**
-     * The network that a JSON tree holds; unknown fields are skipped.
+     * Converts a JSON tree to a network, ignoring unknown fields.
      *
-     * @throws IllegalArgumentException when the tree is no TimeNetwork
+     * @throws IllegalArgumentException if the tree is not a TimeNetwork
      */
     public static TimeNetwork fromTree(JsonNode tree) {
         return JSON.convertValue(tree, TimeNetwork.class);
     }
 
     /**
-     * The network that JSON or YAML text of this codec holds; unknown fields are skipped.
+     * Parses JSON or YAML written by this codec, ignoring unknown fields.
      *
-     * @throws UncheckedIOException when the text is no TimeNetwork
+     * @throws UncheckedIOException if the text is not a TimeNetwork
      */
     public static TimeNetwork parse(String text) {
         try {

@@ -8,17 +8,17 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A duration as people and Kubernetes write it: numbers with their units, such as {@code 500ms}, {@code 2s}, {@code 1m30s}
- * or {@code 1.5 h}. Spans of the same length are equal, however they were written.
+ * A Kubernetes-style duration, such as {@code 500ms}, {@code 2s}, {@code 1m30s} or {@code 1.5 h}. Spans of the same
+ * length are equal, however they were written.
  *
  * @param duration the length, in whole milliseconds, not negative
  */
 public record TimeSpan(Duration duration) {
 
-    /** The form in the schema; six digits keep every unit within a century or so. */
+    /** The pattern in the CRD schema. Six digits limit each part to about a century. */
     public static final String PATTERN = "^([0-9]{1,6}([.][0-9]{1,3})? ?(ms|s|m|h) ?){1,4}$";
 
-    /** Longest text, in characters. */
+    /** Maximum length of the text, in characters. */
     public static final int MAX_LENGTH = 20;
 
     private static final long MAX_NUMBER = 999_999;
@@ -33,9 +33,9 @@ public record TimeSpan(Duration duration) {
     }
 
     /**
-     * The span that a text such as {@code 10m} stands for.
+     * Parses a duration such as {@code 10m}.
      *
-     * @throws IllegalArgumentException when the text has another form; the message shows the right one
+     * @throws IllegalArgumentException if the text is malformed; the message shows the expected format
      */
     @JsonCreator
     public static TimeSpan parse(String text) {
@@ -68,7 +68,7 @@ public record TimeSpan(Duration duration) {
         return new TimeSpan(Duration.ofSeconds(seconds));
     }
 
-    /** The text, in the largest unit that keeps the number whole; in several where it would have too many digits. */
+    /** Formats the span in the largest unit that keeps it whole, or in several if that exceeds six digits. */
     @JsonValue
     @Override
     public String toString() {

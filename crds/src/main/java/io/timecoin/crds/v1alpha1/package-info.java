@@ -1,4 +1,4 @@
-/** The TimeNetwork resource, version v1alpha1, and the value types of its fields. */
+/** Defines the TimeNetwork resource, version v1alpha1, and the value types of its fields. */
 @NullMarked
 package io.timecoin.crds.v1alpha1;
 

@@ -3,29 +3,30 @@ package io.timecoin.api;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
-/** Amounts as people and the API write them: exact decimals in TIME. Inside they are units of 10^-8 TIME. */
+/** Converts between base units of 10^-8 TIME and the exact decimal amounts of the API and user input. */
 public final class Amounts {
     private static final int DECIMALS = 8;
 
-    /** Digits before the point: the largest amount that fits into 63 bits has eleven. */
+    /** The largest amount that fits in 63 bits has eleven digits before the point. */
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,11}(\\.[0-9]{1,8})?");
 
     private Amounts() {}
 
-    /** The decimal with all eight places, as the API writes it; nothing is 0.0, not 0E-8. */
+    /** Returns the amount in TIME with all eight places, as the API writes it. Zero is 0.0, not 0E-8. */
     public static BigDecimal decimal(long units) {
         return units == 0 ? BigDecimal.valueOf(0, 1) : BigDecimal.valueOf(units, DECIMALS);
     }
 
-    /** The decimal without needless zeros, as people read it. */
+    /** Formats the amount in TIME for display, without trailing zeros. */
     public static String text(long units) {
         return BigDecimal.valueOf(units, DECIMALS).stripTrailingZeros().toPlainString();
     }
 
     /**
-     * Units of a decimal.
+     * Parses an amount in TIME into base units.
      *
-     * @throws IllegalArgumentException if it is no plain decimal from 0 with at most eight places, or too large
+     * @throws IllegalArgumentException if it is not a plain non-negative decimal with at most eight places, or is too
+     *     large
      */
     public static long units(String decimal) {
         if (!DECIMAL.matcher(decimal).matches()) {
@@ -39,9 +40,9 @@ public final class Amounts {
     }
 
     /**
-     * Units of a decimal.
+     * Converts an amount in TIME into base units.
      *
-     * @throws IllegalArgumentException if it has more than eight places, is negative or too large
+     * @throws IllegalArgumentException if it has more than eight places, is negative or is too large
      */
     public static long units(BigDecimal decimal) {
         try {

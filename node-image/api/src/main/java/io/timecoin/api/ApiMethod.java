@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One method as the document describes it.
+ * One JSON-RPC method as the OpenRPC document describes it.
  *
- * @param command its name on the command line, as the original's {@code time-cli} has it (api.md); methods that
- *     mean something on an open connection only have none
+ * @param command its command name, as in the reference {@code time-cli} (api.md); empty for methods that need a
+ *     persistent connection
  * @param summary one sentence
  * @param result JSON Schema of the result
- * @param examples parameters with which it can be tried, and what it answers
+ * @param examples sample parameters with their results
  */
 public record ApiMethod(
         String name,
@@ -32,7 +32,7 @@ public record ApiMethod(
      */
     public record Parameter(String name, String summary, boolean required, JsonNode schema) {}
 
-    /** One call with its answer. */
+    /** A sample call with its result. */
     public record Example(String name, List<JsonNode> parameters, JsonNode result) {
         public Example {
             parameters = List.copyOf(parameters);

@@ -20,7 +20,7 @@ public final class Call<T> {
         this.reader = reader;
     }
 
-    /** The same call with the result as the node sent it, for a caller that passes it on. */
+    /** Returns the same call with the raw JSON as its result. */
     public Call<JsonNode> asJson() {
         return new Call<>(method, parameters, Function.identity());
     }

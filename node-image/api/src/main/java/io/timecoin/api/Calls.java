@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The methods of a node as typed calls: {@code long height = client.call(Calls.blockCount())}. Amounts are units of
- * 10^-8 TIME. Optional parameters are sent only when they are given, because older nodes refuse those they do not know.
+ * Creates typed calls for a node's methods: {@code long height = client.call(Calls.blockCount())}. Amounts are units of
+ * 10^-8 TIME. Optional parameters are sent only when given, because older nodes reject unknown ones.
  */
 public final class Calls {
     /** Outputs in a full page of {@link #unspent}. */
@@ -46,7 +46,7 @@ public final class Calls {
                 "getblockchaininfo", List.of(), json -> json.path("pruned").booleanValue());
     }
 
-    /** A node knows this also of the blocks that it has pruned. */
+    /** The hash of the block at a height, even if the node has pruned that block. */
     public static Call<Hash> blockHash(long height) {
         return new Call<>("getblockhash", List.of(height), Results::hash);
     }
@@ -72,7 +72,7 @@ public final class Calls {
         return new Call<>("getblockproof", List.of(height), Results::commitCertificate);
     }
 
-    /** Heights above {@code above} whose blocks changed the masternodes, from the lowest, at most 1,000. */
+    /** Up to 1,000 heights above {@code above} whose blocks changed the membership, in ascending order. */
     public static Call<List<Long>> membershipChanges(long above) {
         return new Call<>("getmembershipchanges", List.of(above), each(Results::number));
     }
@@ -114,7 +114,7 @@ public final class Calls {
     }
 
     /**
-     * Transactions in blocks that moved coins of an address, newest first.
+     * Confirmed transactions that involve an address, newest first.
      *
      * @param before the last transaction of the previous page
      */
@@ -125,7 +125,7 @@ public final class Calls {
         return new Call<>("getaddresshistory", parameters, each(HistoryEntry::of));
     }
 
-    /** As {@link #history}, in the blocks below a height. */
+    /** Like {@link #history}, but only for blocks below a height. */
     public static Call<List<HistoryEntry>> historyBelow(Address address, int limit, long height) {
         return new Call<>(
                 "getaddresshistory",
@@ -144,7 +144,7 @@ public final class Calls {
                 OutputState::of);
     }
 
-    /** Ids of the transactions that are in no block, oldest first. */
+    /** The IDs of the transactions in the mempool, oldest first. */
     public static Call<List<Hash>> mempool() {
         return new Call<>("getrawmempool", List.of(), each(Results::hash));
     }
@@ -153,16 +153,16 @@ public final class Calls {
         return new Call<>("getfinalityproof", List.of(txid.toHex()), FinalityProof::of);
     }
 
-    /** Submits a signed transaction; the result is its id. Submitting it again changes nothing. */
+    /** Submits a signed transaction and returns its ID. The call is idempotent. */
     public static Call<Hash> send(Transaction transaction) {
         return new Call<>(
                 "sendrawtransaction", List.of(Bincode.encode(transaction).toHex()), Results::hash);
     }
 
     /**
-     * On an {@link RpcSocket}: subscribes to finality notices; the result is the id of the subscription.
+     * Subscribes to finality notifications and returns the subscription ID. Requires an {@link RpcSocket}.
      *
-     * @param txids the transactions of interest; none for all
+     * @param txids the transactions to watch; empty for all
      */
     public static Call<String> subscribeToFinality(List<Hash> txids) {
         List<String> subjects = txids.stream().map(Hash::toHex).toList();

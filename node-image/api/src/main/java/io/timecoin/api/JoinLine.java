@@ -8,15 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a network gives away so that others can join it: one text without a blank that a shell leaves as it is, such as
+ * A parsed join string, which identifies a chain and its peers. It has no spaces and needs no shell quoting:
  * {@code time-join:testnet/fc8b…/120000/5f2b…/seed.example:24100}.
  *
  * @param network {@code testnet} or {@code mainnet}
- * @param genesisHash names the chain, 64 lower-case hexadecimal digits
- * @param height of a recent block; the hash of the genesis says nothing of the chain's present
+ * @param genesisHash the chain ID, 64 lower-case hexadecimal digits
+ * @param height of a recent block, because the genesis hash alone does not identify the current branch
  * @param hash of that block
- * @param addresses of nodes to begin with, at least one, each {@code host:port} or {@code [ipv6]:port}
- * @param recoveries IDs of the chain's recoveries, which a node that joins accepts
+ * @param addresses of seed nodes, at least one, each {@code host:port} or {@code [ipv6]:port}
+ * @param recoveries IDs of the chain's recoveries, which a joining node accepts
  */
 public record JoinLine(
         String network,
@@ -40,12 +40,12 @@ public record JoinLine(
     private static final Pattern HEIGHT = Pattern.compile("[0-9]{1,18}");
     private static final Pattern ADDRESS = Pattern.compile("[^\\s,/]+:[0-9]{1,5}");
 
-    /** Programs break long lines, and put blanks before what goes on. */
+    /** A line break inserted by wrapping, with the indentation or quote markers that follow it. */
     private static final Pattern LINE_BREAK = Pattern.compile("[\\p{Z}\\s]*\\R[\\p{Z}\\s>|]*");
 
     private static final Pattern BLANK = Pattern.compile("[\\p{Z}\\s]+");
 
-    /** What stands around and within texts that were copied: quotes, brackets, marks of a broken line, invisible marks. */
+    /** Characters that copying adds: quotes, brackets, line continuations and invisible format characters. */
     private static final Pattern DECORATION =
             Pattern.compile("[\"'`\u2018\u2019\u201c\u201d\u201e\u00ab\u00bb<>*\\\\\\p{Cf}]");
 
@@ -68,7 +68,7 @@ public record JoinLine(
                 check(RECOVERY_ID.matcher(record).matches(), record, "a whole recovery ID"));
     }
 
-    /** Of a chain that was never recovered. */
+    /** Creates the join string of a chain that was never recovered. */
     public JoinLine(
             String network, String genesisHash, long height, String hash, List<String> addresses) {
         this(network, genesisHash, height, hash, addresses, List.of());
@@ -86,16 +86,16 @@ public record JoinLine(
                 && !text.endsWith(":0");
     }
 
-    /** Whether somebody means a line by this text, a whole one or not. */
+    /** Whether the text contains the join string prefix. The rest may be incomplete or invalid. */
     public static boolean isIn(String text) {
         return text.toLowerCase(Locale.ROOT).contains(PREFIX);
     }
 
     /**
-     * Finds the line in what somebody pasted: with quotes, a prompt or a command before it, broken into several lines, in
-     * capitals.
+     * Extracts a join string from pasted text. Tolerates quotes, a preceding prompt or command, line breaks and upper
+     * case.
      *
-     * @throws IllegalArgumentException if there is none, or it lacks a part; the message says what to do
+     * @throws IllegalArgumentException if there is none, or it is incomplete or invalid; the message says what to do
      */
     public static JoinLine parse(String pasted) {
         String text = DECORATION.matcher(LINE_BREAK.matcher(pasted).replaceAll("")).replaceAll("");
@@ -135,7 +135,7 @@ public record JoinLine(
         return records.find() ? List.of(records.group(1).split(",", -1)) : List.of();
     }
 
-    /** What follows the last port, such as the end of a sentence, belongs to the text around the line. */
+    /** Extracts the addresses, and ignores text after the last port, such as a full stop. */
     private static List<String> addresses(String text) {
         Matcher address = ADDRESS.matcher(text);
         List<String> found = address.results().map(match -> standard(match.group())).toList();
@@ -143,7 +143,7 @@ public record JoinLine(
         return found;
     }
 
-    /** With the brackets that addresses of IPv6 have elsewhere, which are patterns to a shell. */
+    /** Restores the brackets of an IPv6 address, which join strings omit because a shell would expand them. */
     private static String standard(String address) {
         int port = address.lastIndexOf(':');
         String host = address.substring(0, port);
@@ -152,7 +152,7 @@ public record JoinLine(
                 : address;
     }
 
-    /** The text that people hand on. */
+    /** Returns the join string. */
     @Override
     public String toString() {
         return JoinString.of(network, genesisHash, height, hash, addresses, recoveries);

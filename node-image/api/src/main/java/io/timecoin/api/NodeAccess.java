@@ -19,11 +19,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Where a node's JSON-RPC is, and what opens it.
+ * A node's JSON-RPC endpoint and the credentials for it.
  *
- * @param uri of HTTP, e.g. {@code http://127.0.0.1:24101}
- * @param secret the content of the node's cookie or token
- * @param authorities the CA certificates to trust for an {@code https} address; those of the JDK if it is empty
+ * @param uri the HTTP or HTTPS address, such as {@code http://127.0.0.1:24101}
+ * @param secret the content of the node's cookie or token file
+ * @param authorities the CA certificates to trust for an {@code https} address; if empty, the JDK's are used
  */
 public record NodeAccess(URI uri, Optional<String> secret, List<X509Certificate> authorities) {
     private static final String HEADER = "Authorization";
@@ -38,7 +38,7 @@ public record NodeAccess(URI uri, Optional<String> secret, List<X509Certificate>
     }
 
     /**
-     * The same node, trusted only if a certificate in this PEM file has issued its own.
+     * Returns a copy that trusts only the CA certificates in this PEM file.
      *
      * @throws IOException if the file cannot be read or holds no certificate
      */
@@ -96,7 +96,7 @@ public record NodeAccess(URI uri, Optional<String> secret, List<X509Certificate>
         return URI.create(scheme + "://" + uri.getRawAuthority() + "/ws");
     }
 
-    /** Says nothing about the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return uri.toString();

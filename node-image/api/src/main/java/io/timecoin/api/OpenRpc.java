@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The description of every method (open-rpc.org): nodes serve it, the command line makes its commands of it, and tests
- * hold both to it. Reading it takes a moment; keep it.
+ * The OpenRPC document (open-rpc.org) that describes every method. Nodes serve it, the CLI generates its commands from
+ * it, and tests check both against it. Parsing is slow, so reuse the instance.
  */
 public final class OpenRpc {
     private static final String RESOURCE = "openrpc.yaml";
@@ -27,7 +27,7 @@ public final class OpenRpc {
         this.methods = document.path("methods").valueStream().map(ApiMethod::of).toList();
     }
 
-    /** The description that belongs to this build. */
+    /** Loads the document bundled with this build. */
     public static OpenRpc read() {
         try (InputStream in =
                 Objects.requireNonNull(OpenRpc.class.getResourceAsStream(RESOURCE), RESOURCE)) {
@@ -37,12 +37,12 @@ public final class OpenRpc {
         }
     }
 
-    /** The whole document as JSON; the caller owns it. */
+    /** Returns a copy of the whole document as JSON. */
     public ObjectNode document() {
         return document.deepCopy();
     }
 
-    /** The document with those methods only whose names are wanted; the caller owns it. */
+    /** Returns a copy of the document with only the methods whose names match. */
     public ObjectNode document(Predicate<String> names) {
         ObjectNode part = document();
         ArrayNode kept = part.putArray("methods");
@@ -53,7 +53,7 @@ public final class OpenRpc {
         return part;
     }
 
-    /** In the order of the document. */
+    /** Returns the methods in document order. */
     public List<ApiMethod> methods() {
         return methods;
     }
@@ -62,7 +62,7 @@ public final class OpenRpc {
         return methods.stream().filter(method -> method.name().equals(name)).findFirst();
     }
 
-    /** A schema that stands alone: what it refers to is inside. */
+    /** Returns a copy of a schema with the document's components embedded, so that its references resolve. */
     public JsonNode selfContained(JsonNode schema) {
         ObjectNode whole = schema.deepCopy();
         whole.set("components", document.path("components").deepCopy());

@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * The steps of a recovery from a lost quorum as typed calls. Each may be repeated. All but {@link #state} need the node's
- * cookie or its own token.
+ * Creates typed calls for the steps of a recovery from a lost quorum. Each is safe to repeat. All except {@link #state}
+ * need the node's cookie or its own token.
  */
 public final class RecoveryCalls {
 
-    /** Bytes of a record or statement per call: in hex, half of the longest body that a node takes. */
+    /** Bytes of a record or statement per call. In hex, this is half of a node's maximum request body. */
     private static final int PART_BYTES = 512 * 1_024;
 
     private RecoveryCalls() {}
 
     /**
-     * A node's part in recoveries.
+     * A node's recovery state.
      *
-     * @param declared it has signed a statement, and neither votes nor approves
-     * @param signed it has signed a record that is not complete yet
+     * @param declared whether it has signed a statement, and therefore neither votes nor approves
+     * @param signed whether it has signed a record that is not complete yet
      * @param completed the recoveries of its chain, oldest first
      */
     public record State(boolean declared, boolean signed, List<RecoveryId> completed) {
@@ -37,7 +37,7 @@ public final class RecoveryCalls {
         }
     }
 
-    /** Nodes of release 1.0.0 lack this method: see {@link RpcException#isUnknownMethod}. */
+    /** The node's recovery state. Release 1.0.0 lacks this method: see {@link RpcException#isUnknownMethod}. */
     public static Call<State> state() {
         return new Call<>(
                 "getrecovery",
@@ -58,9 +58,10 @@ public final class RecoveryCalls {
                 inParts(node, "previewrecovery", offset -> List.of(hex(survivors), offset)));
     }
 
-    /** Stops the node's voting and approving, durably. The same survivors give the same statement.
+    /**
+     * Durably stops the node's voting and approving, and returns its statement: the same one for the same survivors.
      *
-     * @param renew makes a new one nevertheless, which encloses any record that the node has signed
+     * @param renew forces a new statement, which encloses any record that the node has signed
      */
     public static SignedStatement declare(
             RpcClient node, Collection<NodeId> survivors, boolean renew)
@@ -84,7 +85,7 @@ public final class RecoveryCalls {
         return Bytes.of(whole.toByteArray());
     }
 
-    /** Sends a record to the next {@link #sign} or {@link #complete}. */
+    /** Uploads a record for the next {@link #sign} or {@link #complete} call. */
     public static void stage(RpcClient node, RecoveryRecord record)
             throws RpcException, InterruptedException {
         Bytes bytes = record.toBytes();

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** The results of {@link Calls} that the protocol has no type for. Amounts are units of 10^-8 TIME. */
+/** The result types of {@link Calls} that are not protocol types. Amounts are units of 10^-8 TIME. */
 public final class Results {
     private Results() {}
 
@@ -71,12 +71,12 @@ public final class Results {
     /**
      * A transaction in the mempool or in a block.
      *
-     * @param confirmations blocks since its own, that one included; 0 while it is in none
-     * @param time of its block, or else the one that it was signed with
+     * @param confirmations the number of blocks since and including its own; 0 while it is in the mempool
+     * @param time the block time, or the transaction's own timestamp while it is in the mempool
      */
     public record KnownTransaction(
             Transaction transaction, State state, long confirmations, Instant time) {
-        /** How far a transaction has come. */
+        /** The status of a transaction: awaiting approval, final, or in a block. */
         public enum State {
             PENDING,
             FINAL,
@@ -95,10 +95,10 @@ public final class Results {
     }
 
     /**
-     * What has become of an output.
+     * The spending status of an output.
      *
      * @param unspent whether no transaction spends or locks it
-     * @param finalSpender the transaction that spends it, once that cannot change
+     * @param finalSpender the transaction that spends it, once that transaction is final
      */
     public record OutputState(boolean unspent, Optional<Hash> finalSpender) {
         static OutputState of(JsonNode json) {
@@ -111,7 +111,7 @@ public final class Results {
     }
 
     /**
-     * Why a node considers a transaction final.
+     * The evidence that a transaction is final.
      *
      * @param certificate the encoded finality certificate; the caller verifies it
      */

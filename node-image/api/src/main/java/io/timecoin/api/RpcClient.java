@@ -15,11 +15,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Calls the methods of one node, one after the other. Safe for use by several threads. */
+/** A blocking JSON-RPC client for one node, over HTTP. Thread-safe. */
 public final class RpcClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Above what a node allows itself for an answer. */
+    /** Longer than the node's own request timeout. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
 
     private final NodeAccess node;
@@ -34,21 +34,21 @@ public final class RpcClient implements AutoCloseable {
                         .build();
     }
 
-    /** Which node this is. */
+    /** Returns the endpoint that this client calls. */
     public NodeAccess node() {
         return node;
     }
 
     /**
-     * The result of a call.
+     * Sends a call and returns its result.
      *
-     * @throws RpcException if the node answers with an error, with a malformed result, or not at all
+     * @throws RpcException if the node returns an error or a malformed result, or does not respond
      */
     public <T> T call(Call<T> call) throws RpcException, InterruptedException {
         return call.read(callWith(call.method(), call.parameters()));
     }
 
-    /** As {@link #call(Call)}, but empty if the node does not have what is asked for. */
+    /** Like {@link #call(Call)}, but returns empty for {@link RpcException#NOT_FOUND}. */
     public <T> Optional<T> find(Call<T> call) throws RpcException, InterruptedException {
         try {
             return Optional.of(call(call));
@@ -61,17 +61,17 @@ public final class RpcClient implements AutoCloseable {
     }
 
     /**
-     * The result of a method that is named at run time.
+     * Calls a method by name and returns its JSON result.
      *
-     * @param parameters in their order; texts, numbers, truth values, lists of them, trees of JSON; nulls count as left out
-     * @throws RpcException if the node answers with an error, or not at all
+     * @param parameters positional strings, numbers, booleans, lists of them or JSON trees; null counts as omitted
+     * @throws RpcException if the node returns an error or does not respond
      */
     public JsonNode call(String method, Object... parameters)
             throws RpcException, InterruptedException {
         return callWith(method, Arrays.asList(parameters));
     }
 
-    /** As {@link #call(String, Object...)}. */
+    /** Like {@link #call(String, Object...)}, with the parameters in a list. */
     public JsonNode callWith(String method, List<?> parameters)
             throws RpcException, InterruptedException {
         JsonNode answer = RpcJson.parse(post(RpcJson.request(1, method, parameters).toString()));
@@ -82,9 +82,9 @@ public final class RpcClient implements AutoCloseable {
     }
 
     /**
-     * The node's answer to {@code GET /status}.
+     * Fetches {@code GET /status}.
      *
-     * @throws RpcException if the node answers with an error, with something else than a status, or not at all
+     * @throws RpcException if the node returns an error or a malformed status, or does not respond
      */
     public NodeStatus status() throws RpcException, InterruptedException {
         String body = send(node.request().uri(node.uri().resolve("/status")));

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** A call that failed: the node said why, or could not be asked. */
+/** Thrown when a call fails because the node returned an error or could not be reached. */
 public final class RpcException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Why a node could not be asked. */
+    /** The node could not be reached, or did not respond. */
     public static final String UNREACHABLE = "UNREACHABLE";
 
-    /** The node wants another credential. */
+    /** The cookie or token is missing or wrong. */
     public static final String UNAUTHORIZED = "UNAUTHORIZED";
 
     /** The node does not have the block, transaction or output. */
@@ -26,7 +26,7 @@ public final class RpcException extends Exception {
     /** The result of a {@link Call} does not have the documented form. */
     public static final String MALFORMED = "MALFORMED";
 
-    /** No time, too many calls, and a payment that has to wait for the next block. */
+    /** Retryable reasons: overload, rate limiting, and a payment that must wait for the next block. */
     private static final Set<String> TEMPORARY = Set.of("BUSY", "LIMIT_EXCEEDED", "CHAIN_TOO_LONG");
 
     private static final int METHOD_NOT_FOUND = -32_601;
@@ -35,8 +35,8 @@ public final class RpcException extends Exception {
     private final String reason;
 
     /**
-     * @param code of JSON-RPC; 0 if the node said nothing
-     * @param reason a word that programs compare
+     * @param code the JSON-RPC error code; 0 if the node sent none
+     * @param reason a machine-readable reason, such as {@link #NOT_FOUND}
      */
     public RpcException(int code, String reason, String message) {
         super(message);
@@ -83,7 +83,7 @@ public final class RpcException extends Exception {
                 + "; does it run, and is this its RPC port?";
     }
 
-    /** An answer of HTTP in place of one of JSON-RPC, from the node or from a proxy in front of it. */
+    /** Converts an HTTP error response from the node or from a proxy in front of it. */
     static RpcException ofStatus(NodeAccess node, HttpResponse<?> response) {
         int status = response.statusCode();
         if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
@@ -132,7 +132,7 @@ public final class RpcException extends Exception {
         return reason;
     }
 
-    /** Whether the node did nothing about the call, and the same one may succeed later. */
+    /** Whether the call had no effect and may succeed if retried later. */
     public boolean isTemporary() {
         return TEMPORARY.contains(reason);
     }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
-/** JSON as the client reads and writes it: decimals keep every digit. */
+/** Reads and writes the client's JSON without losing decimal precision. */
 final class RpcJson {
     private static final JsonMapper MAPPER =
             JsonMapper.builder()

@@ -23,8 +23,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WebSocket to one node: calls that do not wait for each other, and notices of what was subscribed to. Safe for use by
- * several threads.
+ * A JSON-RPC client for one node over a WebSocket, with concurrent calls and subscription notifications. Thread-safe.
  */
 public final class RpcSocket implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -35,7 +34,7 @@ public final class RpcSocket implements AutoCloseable {
     private final Listener listener;
     private final AtomicLong ids = new AtomicLong();
 
-    /** One message is written at a time. */
+    /** Serializes writes: a WebSocket allows only one outstanding send. */
     private final ReentrantLock writing = new ReentrantLock();
 
     private RpcSocket(NodeAccess node, HttpClient http, WebSocket socket, Listener listener) {
@@ -46,9 +45,9 @@ public final class RpcSocket implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Connects to a node.
      *
-     * @param notices takes the parameters of each notice, one after the other, and does not wait for anything
+     * @param notices receives the parameters of each notification, in order; must not block
      */
     public static RpcSocket open(NodeAccess node, Consumer<JsonNode> notices)
             throws RpcException, InterruptedException {
@@ -68,12 +67,12 @@ public final class RpcSocket implements AutoCloseable {
         }
     }
 
-    /** The result of a call. */
+    /** Sends a call and waits up to 15 seconds for its result. */
     public <T> T call(Call<T> call) throws RpcException, InterruptedException {
         return call.read(call(call.method(), call.parameters().toArray()));
     }
 
-    /** The result of a method that is named at run time. */
+    /** Calls a method by name and waits up to 15 seconds for its JSON result. */
     public JsonNode call(String method, Object... parameters)
             throws RpcException, InterruptedException {
         try {
@@ -87,12 +86,12 @@ public final class RpcSocket implements AutoCloseable {
         }
     }
 
-    /** Calls without waiting; the result fails with an {@link RpcException}. */
+    /** Sends a call asynchronously. On failure, the future completes with an {@link RpcException}. */
     public <T> CompletableFuture<T> send(Call<T> call) {
         return read(call, send(call.method(), call.parameters().toArray()));
     }
 
-    /** As {@link #send(Call)}, for a method that is named at run time. */
+    /** Like {@link #send(Call)}, for a method given by name. */
     public CompletableFuture<JsonNode> send(String method, Object... parameters) {
         long id = ids.incrementAndGet();
         CompletableFuture<JsonNode> answer = listener.expect(id);
@@ -101,8 +100,9 @@ public final class RpcSocket implements AutoCloseable {
     }
 
     /**
-     * Sends 1 to 100 calls as one batch, without waiting. The node makes them in order, and each succeeds or fails by itself.
-     * Payments cost it less this way. If it refuses the batch as a whole, the socket counts as lost.
+     * Sends 1 to 100 calls asynchronously as one batch, which makes payments cheaper for the node to process. The calls
+     * run in order and succeed or fail independently. If the node rejects the whole batch, the connection counts as
+     * lost.
      */
     public <T> List<CompletableFuture<T>> sendAll(List<Call<T>> calls) {
         ArrayNode batch = JsonNodeFactory.instance.arrayNode();
@@ -194,7 +194,7 @@ public final class RpcSocket implements AutoCloseable {
             } else if (!answer.has("id")) {
                 notices.accept(answer.path("params"));
             } else if (answer.path("id").isNull()) {
-                // Nothing tells which calls the node has refused.
+                // An error without an ID does not identify the rejected calls, so all must fail.
                 lost(RpcException.of(answer.path("error")));
             } else {
                 answered(answer);

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 
 /** Typed calls for wallets, which nodes serve from release 1.1.0 on. Amounts are units of 10^-8 TIME. */
 public final class WalletCalls {
-    /** Addresses that one call may name. */
+    /** Maximum number of addresses per call. */
     public static final int MAX_ADDRESSES = 1_000;
 
-    /** Transfers that one call may ask for. */
+    /** Maximum number of transfers per call. */
     public static final int MAX_TRANSFERS = 1_000;
 
     private WalletCalls() {}
@@ -29,8 +29,8 @@ public final class WalletCalls {
     /**
      * An output that no final transaction spends.
      *
-     * @param masternode whose collateral it is
-     * @param spend what holds it meanwhile
+     * @param masternode the masternode whose collateral it is, if any
+     * @param spend the pending transaction that spends it, if any
      */
     public record HeldOutput(
             Results.Unspent output, Optional<Member> masternode, Optional<OpenSpend> spend) {
@@ -47,7 +47,7 @@ public final class WalletCalls {
     /** A transaction that is not final. */
     public record OpenSpend(Hash txid, Instant since) {}
 
-    /** A place in the chain: a height, and a position in that block. */
+    /** A position in the chain: a block height and a transaction's index in that block. */
     public record Cursor(long height, int position) implements Comparable<Cursor> {
         private static final Pattern FORM = Pattern.compile("([0-9]{1,18}):([0-9]{1,9})");
 
@@ -79,12 +79,12 @@ public final class WalletCalls {
     }
 
     /**
-     * An output to one of the addresses asked for.
+     * An output to one of the requested addresses.
      *
-     * @param masternode whose collateral it is; such an output is not spendable while the masternode is registered
+     * @param masternode the masternode whose collateral it is, if any; it is not spendable while that is registered
      */
     public record Received(Address address, int vout, long units, Optional<Member> masternode) {
-        /** An ordinary output. */
+        /** Creates an output that is not collateral. */
         public Received(Address address, int vout, long units) {
             this(address, vout, units, Optional.empty());
         }
@@ -99,10 +99,10 @@ public final class WalletCalls {
     }
 
     /**
-     * A transaction in a block that moved coins of the addresses asked for. What follows from a pruned block is empty.
+     * A confirmed transaction that involves the requested addresses. Fields that need a pruned block are empty.
      *
-     * @param spent the sum of their inputs
-     * @param recipients empty unless one of them is a sender
+     * @param spent the sum of the inputs from those addresses
+     * @param recipients empty unless one of those addresses is a sender
      */
     public record Transfer(
             Cursor cursor,
@@ -135,7 +135,7 @@ public final class WalletCalls {
     /**
      * A page of transfers.
      *
-     * @param cursor where the next call continues
+     * @param cursor the cursor for the next call
      * @param completeFrom transfers below this height may be missing on this node
      */
     public record TransferPage(
@@ -175,7 +175,7 @@ public final class WalletCalls {
                 TransferPage::of);
     }
 
-    /** What a key is registered with; not found if it is not registered. */
+    /** The registration of a key. Fails with {@link RpcException#NOT_FOUND} if the key is not registered. */
     public static Call<Member> masternode(PublicKey key) {
         return new Call<>("getmasternode", List.of(key.toHex()), WalletCalls::member);
     }

@@ -1,4 +1,4 @@
-/** The JSON-RPC of a node: what methods there are, and a client that calls them. */
+/** Describes a node's JSON-RPC API and provides typed clients for it. */
 @NullMarked
 package io.timecoin.api;
 

@@ -2,17 +2,17 @@ package io.timecoin.crds.v1alpha1.spec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Who may become a masternode after the genesis. */
+/** Controls which masternodes may register after the genesis. */
 public enum Admission {
-    /** Nobody: the masternodes of the genesis are those of every height. */
+    /** The genesis masternodes never change. */
     @JsonProperty("Closed")
     CLOSED,
 
-    /** Whoever locks the collateral of a tier above Free. */
+    /** Anyone who locks the collateral of a tier above Free may register. */
     @JsonProperty("Collateral")
     COLLATERAL,
 
-    /** Masternodes of the tier Free too; test networks only. */
+    /** Free masternodes may register too; Testnet only. */
     @JsonProperty("Free")
     FREE
 }

@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 
-/** Backups of the chain by a schedule. */
+/** Configures scheduled backups of the chain. */
 @ApiBlock
 public record BackupSpec(
         @JsonPropertyDescription("Cron schedule in UTC, such as 0 3 * * * or @hourly.")

@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.Min;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.Defaults;
 
-/** The gate on blocks. */
+/** Configures the rollout gate that checks for new blocks. */
 @ApiBlock
 public record BlockGateSpec(
         @JsonPropertyDescription(
@@ -26,7 +26,7 @@ public record BlockGateSpec(
                 @Default("true")
                 Boolean signedByUpgraded) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final BlockGateSpec DEFAULT = Defaults.of(BlockGateSpec.class);
 
     public BlockGateSpec {

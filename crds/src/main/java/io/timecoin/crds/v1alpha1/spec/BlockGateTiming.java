@@ -2,9 +2,9 @@ package io.timecoin.crds.v1alpha1.spec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** When new blocks are asked for. */
+/** Selects when a rollout requires new blocks. */
 public enum BlockGateTiming {
-    /** After every wave where blocks come at least once a minute, else at the end. */
+    /** After every wave if the block interval is at most one minute, otherwise after the last wave. */
     @JsonProperty("Auto")
     AUTO,
 
@@ -12,7 +12,7 @@ public enum BlockGateTiming {
     @JsonProperty("EveryWave")
     EVERY_WAVE,
 
-    /** At the end. */
+    /** After the last wave. */
     @JsonProperty("Final")
     FINAL
 }

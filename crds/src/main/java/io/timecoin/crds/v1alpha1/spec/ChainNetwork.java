@@ -2,7 +2,7 @@ package io.timecoin.crds.v1alpha1.spec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The network that a chain belongs to: it decides ports and the prefix of addresses. */
+/** The network type of a chain, which sets the ports and the address prefix. */
 public enum ChainNetwork {
     /** Ports 24100 and 24101, addresses TIME0…. */
     @JsonProperty("Testnet")

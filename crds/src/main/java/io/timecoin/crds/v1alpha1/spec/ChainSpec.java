@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chain that a network runs, its own or one that it joins. It cannot change once the network exists: it is written into
- * the genesis block.
+ * Configures the chain that a network creates or joins. It is immutable once the network exists, because the genesis
+ * block commits to it.
  */
 @ApiBlock
 @ValidationRule(
@@ -125,7 +125,7 @@ public record ChainSpec(
         allocations = allocations == null ? List.of() : List.copyOf(allocations);
     }
 
-    /** A chain of the network's own. */
+    /** Creates the spec of a new chain, without {@code join}. */
     public ChainSpec(
             ChainNetwork network,
             TimeSpan blockInterval,

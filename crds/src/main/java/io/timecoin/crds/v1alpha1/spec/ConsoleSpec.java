@@ -8,7 +8,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.Defaults;
 import java.util.List;
 
-/** The network's pages for a browser. */
+/** Configures the web console. */
 @ApiBlock
 public record ConsoleSpec(
         @JsonPropertyDescription("Whether to run the console behind the Service NAME-console.")
@@ -18,7 +18,7 @@ public record ConsoleSpec(
                         "Host names that browsers use, such as that of an Ingress. The Service's names and localhost are always allowed.")
                 @Size(max = 16)
                 List<@Pattern("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$") @Size(max = 253) String> hosts) {
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final ConsoleSpec DEFAULT = Defaults.of(ConsoleSpec.class);
 
     public ConsoleSpec {

@@ -8,7 +8,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.Defaults;
 import org.jspecify.annotations.Nullable;
 
-/** How a port of the masternodes is offered. */
+/** Configures how a port of the masternodes is exposed. */
 @ApiBlock
 public record EndpointSpec(
         @JsonPropertyDescription("The Service that exposes this port.") @Default("{}")
@@ -17,14 +17,14 @@ public record EndpointSpec(
                         "For rpc, on a cluster only: the port also serves TLS, and accepts client tokens only over TLS. Needs nodes of 1.1.0 or newer.")
                 @Nullable TlsSpec tls) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final EndpointSpec DEFAULT = Defaults.of(EndpointSpec.class);
 
     public EndpointSpec {
         service = requireNonNullElse(service, ServiceSpec.DEFAULT);
     }
 
-    /** Without TLS. */
+    /** Creates an endpoint without TLS. */
     public EndpointSpec(ServiceSpec service) {
         this(service, null);
     }

@@ -36,7 +36,7 @@ public record EnvSetting(
         value = requireNonNullElse(value, "");
     }
 
-    /** A setting whose value is known. */
+    /** Creates a setting with a literal value. */
     public EnvSetting(String name, String value) {
         this(name, value, null);
     }

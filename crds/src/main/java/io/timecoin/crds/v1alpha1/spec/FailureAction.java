@@ -2,13 +2,13 @@ package io.timecoin.crds.v1alpha1.spec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What follows when a rollout fails. */
+/** The action to take when a rollout fails. */
 public enum FailureAction {
-    /** The upgraded masternodes return to the revision that worked. */
+    /** The upgraded masternodes are rolled back to the stable revision. */
     @JsonProperty("Rollback")
     ROLLBACK,
 
-    /** Nothing more is replaced until the spec changes. */
+    /** No more masternodes are replaced until the spec changes. */
     @JsonProperty("Pause")
     PAUSE
 }

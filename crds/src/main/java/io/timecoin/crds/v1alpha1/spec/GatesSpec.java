@@ -13,7 +13,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.Defaults;
 import io.timecoin.crds.v1alpha1.TimeSpan;
 
-/** What must hold after each wave, and at the end over the whole network. */
+/** Configures the health checks that must pass after each wave, and for the whole network at the end. */
 @ApiBlock
 @ValidationRule(
         value =
@@ -41,7 +41,7 @@ public record GatesSpec(
                 @Max(100)
                 Integer samples) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final GatesSpec DEFAULT = Defaults.of(GatesSpec.class);
 
     public GatesSpec {

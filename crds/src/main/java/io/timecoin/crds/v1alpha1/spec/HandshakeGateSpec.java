@@ -11,7 +11,7 @@ import io.timecoin.crds.v1alpha1.Defaults;
 import io.timecoin.crds.v1alpha1.Percent;
 import io.timecoin.crds.v1alpha1.TimeSpan;
 
-/** The gates on connections. */
+/** Configures the rollout gates that check handshakes and connection stability. */
 @ApiBlock
 public record HandshakeGateSpec(
         @JsonPropertyDescription(
@@ -26,7 +26,7 @@ public record HandshakeGateSpec(
                 @Pattern(TimeSpan.PATTERN)
                 TimeSpan stableFor) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final HandshakeGateSpec DEFAULT = Defaults.of(HandshakeGateSpec.class);
 
     public HandshakeGateSpec {

@@ -2,17 +2,17 @@ package io.timecoin.crds.v1alpha1.spec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** When a node pulls the image, as in a Pod. */
+/** The image pull policy, as in a Pod. */
 public enum ImagePullPolicy {
-    /** At each start. */
+    /** Pulls at every container start. */
     @JsonProperty("Always")
     ALWAYS,
 
-    /** When the node does not have it. */
+    /** Pulls only if the host does not have the image. */
     @JsonProperty("IfNotPresent")
     IF_NOT_PRESENT,
 
-    /** Not at all: the image must be there. */
+    /** Never pulls; the image must already be on the host. */
     @JsonProperty("Never")
     NEVER
 }

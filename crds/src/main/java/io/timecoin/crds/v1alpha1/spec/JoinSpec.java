@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 
-/** A chain that exists, to which the masternodes are added. */
+/** Identifies an existing chain for the network to join. */
 @ApiBlock
 public record JoinSpec(
         @JsonPropertyDescription("Genesis hash of the chain, 64 hex digits. Immutable.")

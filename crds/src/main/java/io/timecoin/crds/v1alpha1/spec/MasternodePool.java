@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Masternodes that are alike. */
+/** A group of masternodes with the same tier and settings. */
 @ApiBlock
 @ValidationRule(
         value =
@@ -140,7 +140,7 @@ public record MasternodePool(
         initContainers = initContainers == null ? List.of() : List.copyOf(initContainers);
     }
 
-    /** A pool whose Pods run as the operator has them. */
+    /** Creates a pool without a custom security context, envFrom, service account, volumes or init containers. */
     public MasternodePool(
             String name,
             Tier tier,

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What is made for Prometheus. */
+/** Configures the Prometheus integration. */
 @ApiBlock
 public record MonitoringSpec(
         @JsonPropertyDescription(
@@ -21,7 +21,7 @@ public record MonitoringSpec(
                 @Size(max = 32)
                 Map<String, @Size(max = 63) String> labels) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final MonitoringSpec DEFAULT = Defaults.of(MonitoringSpec.class);
 
     public MonitoringSpec {
@@ -31,7 +31,7 @@ public record MonitoringSpec(
                         : Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     }
 
-    /** With the labels of the operator alone. */
+    /** Creates a spec without additional labels. */
     public MonitoringSpec(boolean serviceMonitor) {
         this(serviceMonitor, Map.of());
     }

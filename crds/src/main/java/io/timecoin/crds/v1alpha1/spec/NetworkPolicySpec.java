@@ -7,13 +7,13 @@ import io.fabric8.generator.annotation.Default;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.Defaults;
 
-/** Who may reach the masternodes. */
+/** Configures the NetworkPolicy that restricts access to the masternodes. */
 @ApiBlock
 public record NetworkPolicySpec(
         @JsonPropertyDescription("Whether to create a NetworkPolicy.") @Default("true")
                 Boolean enabled) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final NetworkPolicySpec DEFAULT = Defaults.of(NetworkPolicySpec.class);
 
     public NetworkPolicySpec {

@@ -10,7 +10,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import org.jspecify.annotations.Nullable;
 
-/** A node outside this network that its masternodes know. */
+/** A static peer outside this network. */
 @ApiBlock
 @ValidationRule(
         value =

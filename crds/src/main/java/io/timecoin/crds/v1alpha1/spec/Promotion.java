@@ -8,7 +8,7 @@ public enum Promotion {
     @JsonProperty("Automatic")
     AUTOMATIC,
 
-    /** When a person or a pipeline promotes it. */
+    /** When a user or a pipeline promotes it. */
     @JsonProperty("Manual")
     MANUAL
 }

@@ -2,13 +2,13 @@ package io.timecoin.crds.v1alpha1.spec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What becomes of volumes and keys when the network is deleted. */
+/** Controls whether volumes and keys are deleted with the network. */
 public enum ReclaimPolicy {
-    /** They are deleted with it. */
+    /** Volumes and keys are deleted. */
     @JsonProperty("Delete")
     DELETE,
 
-    /** They stay, and a network created again under the same name adopts them. */
+    /** Volumes and keys are retained, and a new network with the same name adopts them. */
     @JsonProperty("Retain")
     RETAIN
 }

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Size;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.List;
 
-/** What a chain that lost its quorum needs to continue; {@code timenet recover} writes it. */
+/** Lists the accepted recoveries and lost masternodes after a quorum loss. {@code timenet recover} writes it. */
 @ApiBlock
 public record RecoverySpec(
         @JsonPropertyDescription(

@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.Size;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import org.jspecify.annotations.Nullable;
 
-/** The backup with which the masternodes of a new network begin. */
+/** Identifies the backup from which a new network is restored. */
 @ApiBlock
 public record RestoreSpec(
         @JsonPropertyDescription("PersistentVolumeClaim that holds the backup.")

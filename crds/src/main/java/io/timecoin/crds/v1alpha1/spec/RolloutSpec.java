@@ -17,7 +17,7 @@ import io.timecoin.crds.v1alpha1.MaxUnavailable;
 import io.timecoin.crds.v1alpha1.TimeSpan;
 import org.jspecify.annotations.Nullable;
 
-/** How a change of the spec reaches the masternodes. */
+/** Configures how spec changes are rolled out to the masternodes. */
 @ApiBlock
 @ValidationRule(
         value =
@@ -94,7 +94,7 @@ public record RolloutSpec(
                 @Default("Automatic")
                 Promotion promotion) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final RolloutSpec DEFAULT = Defaults.of(RolloutSpec.class);
 
     public RolloutSpec {
@@ -108,7 +108,7 @@ public record RolloutSpec(
         promotion = requireNonNullElse(promotion, Promotion.AUTOMATIC);
     }
 
-    /** Rollouts that do not hold at their canaries. */
+    /** Creates a spec without a soak time and with automatic promotion. */
     public RolloutSpec(
             RolloutStrategy strategy,
             MaxUnavailable maxUnavailable,
@@ -137,7 +137,7 @@ public record RolloutSpec(
                 Promotion.AUTOMATIC);
     }
 
-    /** Rollouts at any time. */
+    /** Creates a spec without a maintenance window or soak time, and with automatic promotion. */
     public RolloutSpec(
             RolloutStrategy strategy,
             MaxUnavailable maxUnavailable,

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A Service of the network. */
+/** Configures a Kubernetes Service of the network. */
 @ApiBlock
 public record ServiceSpec(
         @JsonPropertyDescription("Type of the Service.") @Default("ClusterIP") ServiceType type,
@@ -30,7 +30,7 @@ public record ServiceSpec(
                 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
                 boolean perMasternode) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final ServiceSpec DEFAULT = Defaults.of(ServiceSpec.class);
 
     public ServiceSpec {
@@ -45,7 +45,7 @@ public record ServiceSpec(
                         : List.copyOf(loadBalancerSourceRanges);
     }
 
-    /** A Service for everyone. */
+    /** Creates the spec of a shared Service without source restrictions. */
     public ServiceSpec(ServiceType type, Map<String, String> annotations) {
         this(type, annotations, List.of(), false);
     }

@@ -2,17 +2,17 @@ package io.timecoin.crds.v1alpha1.spec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How a Service is offered. */
+/** The Kubernetes Service type. */
 public enum ServiceType {
-    /** Inside the cluster. */
+    /** Reachable only inside the cluster. */
     @JsonProperty("ClusterIP")
     CLUSTER_IP,
 
-    /** On a port of each host too. */
+    /** Also reachable on a port of each host. */
     @JsonProperty("NodePort")
     NODE_PORT,
 
-    /** By a load balancer of the cloud too. */
+    /** Also reachable through an external load balancer. */
     @JsonProperty("LoadBalancer")
     LOAD_BALANCER
 }

@@ -10,7 +10,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.Defaults;
 import org.jspecify.annotations.Nullable;
 
-/** The volume of a masternode. */
+/** Configures the persistent volume of each masternode. */
 @ApiBlock
 public record StorageSpec(
         @JsonPropertyDescription("Size of the volume. It can grow but not shrink.")
@@ -26,14 +26,14 @@ public record StorageSpec(
                         "Whether volumes and keys are deleted with the network. Default: Delete on Testnet, Retain on Mainnet.")
                 @Nullable ReclaimPolicy reclaim) {
 
-    /** What stands where nothing is written. */
+    /** The value used when the field is omitted. */
     public static final StorageSpec DEFAULT = Defaults.of(StorageSpec.class);
 
     public StorageSpec {
         size = requireNonNullElse(size, "10Gi");
     }
 
-    /** What becomes of volumes and keys of a network of this kind. */
+    /** Returns the reclaim policy, which defaults to Delete on Testnet and Retain on Mainnet. */
     public ReclaimPolicy reclaimOn(ChainNetwork network) {
         if (reclaim != null) {
             return reclaim;

@@ -2,9 +2,9 @@ package io.timecoin.crds.v1alpha1.spec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Tiers of masternodes, the lowest first: it is the order in which pools are upgraded. */
+/** The masternode tiers, lowest first. Pools are upgraded in this order. */
 public enum Tier {
-    /** No masternode: the node follows the chain and serves it, and is never registered. */
+    /** A full node, which follows and serves the chain and is never registered. */
     @JsonProperty("None")
     NONE,
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What a network of masternodes should be. */
+/** The desired state of a network. */
 @ApiBlock
 @ValidationRule(
         value = "self.image.matches('" + ImageReference.PATTERN + "')",
@@ -172,7 +172,7 @@ public record TimeNetworkSpec(
         endorse = endorse == null ? List.of() : List.copyOf(endorse);
     }
 
-    /** A network whose masternodes are registered and endorse only each other. */
+    /** Creates a spec without {@code endorse}, {@code deregistered} and {@code recovery}. */
     public TimeNetworkSpec(
             String image,
             ImagePullPolicy imagePullPolicy,
@@ -212,7 +212,7 @@ public record TimeNetworkSpec(
                 null);
     }
 
-    /** A network of which nobody sleeps, without backups and console. */
+    /** Creates a spec that also omits hibernation, backup, restore and the console. */
     public TimeNetworkSpec(
             String image,
             ImagePullPolicy imagePullPolicy,
@@ -244,7 +244,7 @@ public record TimeNetworkSpec(
                 ConsoleSpec.DEFAULT);
     }
 
-    /** The numbers of a pool's masternodes, from the lowest: as many as its replicas, skipping the lost. */
+    /** Returns the ordinals of a pool's masternodes, ascending: one per replica, skipping lost masternodes. */
     public IntStream ordinals(MasternodePool pool) {
         return IntStream.iterate(0, ordinal -> ordinal + 1)
                 .filter(ordinal -> !isLost(pool.name() + "-" + ordinal))

@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 
-/** The certificate with which a port serves TLS. */
+/** Identifies the TLS certificate of a port. */
 @ApiBlock
 public record TlsSpec(
         @JsonPropertyDescription(

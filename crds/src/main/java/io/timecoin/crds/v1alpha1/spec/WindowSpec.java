@@ -13,7 +13,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.TimeSpan;
 import java.util.List;
 
-/** When masternodes may be replaced. */
+/** The maintenance window in which masternodes may be replaced. */
 @ApiBlock
 @ValidationRule(
         value =

@@ -1,4 +1,4 @@
-/** What people write: one record per block of {@code spec}. */
+/** Defines the desired state of a network, with one record per object in {@code spec}. */
 @NullMarked
 package io.timecoin.crds.v1alpha1.spec;
 

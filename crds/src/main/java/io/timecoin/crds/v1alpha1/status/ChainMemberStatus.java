@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import org.jspecify.annotations.Nullable;
 
-/** A masternode of the chain, whoever runs it. */
+/** The status of a voter of the chain, from any owner. */
 @ApiBlock
 public record ChainMemberStatus(
         @JsonPropertyDescription("Node ID, 64 hex digits.") @Required String nodeId,

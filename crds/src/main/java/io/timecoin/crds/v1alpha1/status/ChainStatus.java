@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The chain as most of the nodes see it. */
+/** The state of the chain as most nodes report it. */
 @ApiBlock
 public record ChainStatus(
         @JsonPropertyDescription("Height of the newest block.") long height,
@@ -43,7 +43,7 @@ public record ChainStatus(
         masternodes = masternodes == null ? List.of() : List.copyOf(masternodes);
     }
 
-    /** Of a chain without seats. */
+    /** Creates the status of a chain without seats. */
     public ChainStatus(
             long height,
             @Nullable String headHash,
@@ -76,7 +76,7 @@ public record ChainStatus(
                 null);
     }
 
-    /** Without the masternodes. */
+    /** Creates a status without masternodes, rules or seats. */
     public ChainStatus(
             long height,
             @Nullable String headHash,
@@ -103,7 +103,7 @@ public record ChainStatus(
                 null);
     }
 
-    /** The same with these masternodes, and the rules that they follow. */
+    /** Returns a copy with these masternodes and rule sets. */
     public ChainStatus withMasternodes(
             int live,
             int outdated,
@@ -127,7 +127,7 @@ public record ChainStatus(
                 seats);
     }
 
-    /** The same with these seats, and this many registered masternodes of the network. */
+    /** Returns a copy with these seats and this number of the network's registered masternodes. */
     public ChainStatus withSeats(int registered, @Nullable SeatsStatus seats) {
         return new ChainStatus(
                 height,
@@ -147,7 +147,7 @@ public record ChainStatus(
                 seats);
     }
 
-    /** Without a line. */
+    /** Creates a status without a join string, masternodes, rules or seats. */
     public ChainStatus(
             long height,
             @Nullable String headHash,

@@ -5,7 +5,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Connections between masternodes. */
+/** Counts the connections between the network's masternodes. */
 @ApiBlock
 public record ConnectionCounts(
         @JsonPropertyDescription("Expected connections: one per pair of masternodes.") int expected,
@@ -20,7 +20,7 @@ public record ConnectionCounts(
         missing = missing == null ? List.of() : List.copyOf(missing);
     }
 
-    /** Without the names of those that lack one. */
+    /** Creates counts without the list of missing pairs. */
     public ConnectionCounts(
             int expected, int established, int duplicate, @Nullable String summary) {
         this(expected, established, duplicate, summary, List.of());

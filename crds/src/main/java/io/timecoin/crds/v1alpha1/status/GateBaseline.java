@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.time.Instant;
 
-/** Counters when a wave was ready, or when something last disturbed it: the gates measure what came after. */
+/** The counter values from which gates measure, taken when a wave became ready or was last disrupted. */
 @ApiBlock
 public record GateBaseline(
         @JsonPropertyDescription("When the baseline was taken.")

@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.time.Instant;
 
-/** The sleep of a network. */
+/** The hibernation state of a network. */
 @ApiBlock
 public record HibernationStatus(
         @JsonPropertyDescription("Whether the masternodes are stopping, stopped or resuming.")

@@ -2,17 +2,17 @@ package io.timecoin.crds.v1alpha1.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Where a network stands that sleeps or has slept. */
+/** The step that a hibernating or resuming network is in. */
 public enum HibernationStep {
-    /** Its masternodes stop. */
+    /** The masternodes are stopping. */
     @JsonProperty("Stopping")
     STOPPING,
 
-    /** None of them runs. */
+    /** All masternodes are stopped. */
     @JsonProperty("Asleep")
     ASLEEP,
 
-    /** They start, and the chain reaches the present. */
+    /** The masternodes are starting, and the chain is catching up to the current slot. */
     @JsonProperty("Waking")
     WAKING
 }

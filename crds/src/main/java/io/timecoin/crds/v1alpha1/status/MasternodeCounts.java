@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import org.jspecify.annotations.Nullable;
 
-/** How many masternodes there are, by what they were seen to be. */
+/** Counts the network's masternodes by observed state. */
 @ApiBlock
 public record MasternodeCounts(
         @JsonPropertyDescription("Number of masternodes in the spec.") int desired,

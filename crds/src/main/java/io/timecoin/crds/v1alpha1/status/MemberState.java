@@ -2,17 +2,17 @@ package io.timecoin.crds.v1alpha1.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a masternode that answers is doing. */
+/** The state of a masternode that responds to status requests. */
 public enum MemberState {
-    /** It can be relied on. */
+    /** The masternode is ready. */
     @JsonProperty("Ready")
     READY,
 
-    /** It asks for or fetches blocks that it lacks. */
+    /** It is asking its peers for missing blocks, or downloading them. */
     @JsonProperty("Syncing")
     SYNCING,
 
-    /** It signs nothing more, for example because it does not know the rule set in force. */
+    /** It has stopped signing, for example because it does not support the active rule set. */
     @JsonProperty("Halted")
     HALTED,
 

@@ -8,7 +8,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import org.jspecify.annotations.Nullable;
 
-/** What was seen of a masternode. */
+/** The observed status of one masternode. */
 @ApiBlock
 public record MemberStatus(
         @JsonPropertyDescription("Name of the masternode, without the network prefix.") @Required
@@ -33,7 +33,7 @@ public record MemberStatus(
         requireNonNull(pool, "status.members.pool");
     }
 
-    /** Without a state. */
+    /** Creates a status without a state. */
     public MemberStatus(
             String pod,
             String pool,

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.List;
 
-/** What a paused network does once it goes on, beside its waves. */
+/** The effects, other than its waves, that a pending change will have when a paused network resumes. */
 @ApiBlock
 public record PendingChange(
         @JsonPropertyDescription("Masternodes to create.") List<String> made,

@@ -2,45 +2,45 @@ package io.timecoin.crds.v1alpha1.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Where a network stands. */
+/** The lifecycle phase of a network. */
 public enum Phase {
-    /** Accepted; nothing is made yet. */
+    /** The spec is accepted, and nothing has been created yet. */
     @JsonProperty("Pending")
     PENDING,
 
-    /** Its masternodes start for the first time. */
+    /** The masternodes are starting for the first time. */
     @JsonProperty("Bootstrapping")
     BOOTSTRAPPING,
 
-    /** It runs what the spec says, or what it was rolled back to. */
+    /** The network runs the desired revision, or the one that it was rolled back to. */
     @JsonProperty("Running")
     RUNNING,
 
-    /** A change goes through in waves. */
+    /** A change is being rolled out in waves. */
     @JsonProperty("RollingOut")
     ROLLING_OUT,
 
-    /** A failed change is taken back. */
+    /** A failed change is being rolled back. */
     @JsonProperty("RollingBack")
     ROLLING_BACK,
 
-    /** It needs a person: the conditions say why. */
+    /** The network needs manual action; see the conditions. */
     @JsonProperty("Degraded")
     DEGRADED,
 
-    /** A rollout is held by its spec or after a failure. */
+    /** A rollout is paused by the spec or after a failure. */
     @JsonProperty("Paused")
     PAUSED,
 
-    /** It is put to sleep, as its spec asks: masternodes stop. */
+    /** The masternodes are stopping because the spec requests hibernation. */
     @JsonProperty("Hibernating")
     HIBERNATING,
 
-    /** It sleeps, as its spec asks: no masternode runs. */
+    /** All masternodes are stopped because the spec requests hibernation. */
     @JsonProperty("Hibernated")
     HIBERNATED,
 
-    /** It has slept: masternodes start, and blocks reach the present. */
+    /** The network is resuming from hibernation, and the chain is catching up to the current slot. */
     @JsonProperty("Waking")
     WAKING,
 

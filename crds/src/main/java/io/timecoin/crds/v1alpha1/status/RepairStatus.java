@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import org.jspecify.annotations.Nullable;
 
-/** Work on the data of a masternode that sleeps. */
+/** The status of a data repair on a hibernated masternode. */
 @ApiBlock
 public record RepairStatus(
         @JsonPropertyDescription(

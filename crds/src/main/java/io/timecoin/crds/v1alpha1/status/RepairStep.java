@@ -2,21 +2,21 @@ package io.timecoin.crds.v1alpha1.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How far the work on the data of a masternode is. */
+/** The progress of a masternode's data repair. */
 public enum RepairStep {
-    /** It cannot begin yet. */
+    /** The repair cannot start yet. */
     @JsonProperty("Waiting")
     WAITING,
 
-    /** It is being done. */
+    /** The repair is running. */
     @JsonProperty("Running")
     RUNNING,
 
-    /** It is done. */
+    /** The repair succeeded. */
     @JsonProperty("Succeeded")
     SUCCEEDED,
 
-    /** It was not done. */
+    /** The repair failed. */
     @JsonProperty("Failed")
     FAILED
 }

@@ -8,7 +8,7 @@ public enum RolloutOutcome {
     @JsonProperty("Complete")
     COMPLETE,
 
-    /** It failed and was taken back. */
+    /** It failed and was rolled back. */
     @JsonProperty("RolledBack")
     ROLLED_BACK,
 
@@ -16,11 +16,11 @@ public enum RolloutOutcome {
     @JsonProperty("Superseded")
     SUPERSEDED,
 
-    /** It failed and was left for a person. */
+    /** It failed and was paused for manual action. */
     @JsonProperty("Paused")
     PAUSED,
 
-    /** It failed and could not be taken back. */
+    /** It failed and could not be rolled back. */
     @JsonProperty("Failed")
     FAILED
 }

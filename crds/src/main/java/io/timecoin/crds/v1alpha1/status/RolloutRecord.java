@@ -10,7 +10,7 @@ import io.timecoin.crds.v1alpha1.TimeSpan;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A rollout of the past. */
+/** An entry in the rollout history. */
 @ApiBlock
 public record RolloutRecord(
         @JsonPropertyDescription("Revision that was rolled out.") @Required String revision,
@@ -32,7 +32,7 @@ public record RolloutRecord(
         requireNonNull(outcome, "status.history.outcome");
     }
 
-    /** A rollout of an image whose rule sets are not known. */
+    /** Creates a record for an image whose supported rule sets are unknown. */
     public RolloutRecord(
             String revision,
             String image,
@@ -45,7 +45,7 @@ public record RolloutRecord(
         this(revision, image, outcome, reason, startedAt, duration, waves, missedSlots, null);
     }
 
-    /** The same, of an image that knows the rule sets up to this one. */
+    /** Returns a copy with the newest rule set that the image supports. */
     public RolloutRecord withRules(int newest) {
         return new RolloutRecord(
                 revision, image, outcome, reason, startedAt, duration, waves, missedSlots, newest);

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rollout in progress, or the last one: all that another process needs to go on with it. */
+/** The current or last rollout, with all the state that another process needs to resume it. */
 @ApiBlock
 public record RolloutStatus(
         @JsonPropertyDescription("Revision being rolled out.") @Required String revision,
@@ -124,13 +124,13 @@ public record RolloutStatus(
                 null);
     }
 
-    /** A builder of a rollout that begins. */
+    /** Returns a builder for a new rollout. */
     public static Builder builder(
             String revision, String image, RolloutStep step, Instant startedAt) {
         return new Builder(revision, image, step, startedAt);
     }
 
-    /** A builder that begins with these values. */
+    /** Returns a builder initialized with these values. */
     public Builder toBuilder() {
         return new Builder(revision, image, step, startedAt)
                 .from(from)
@@ -156,7 +156,7 @@ public record RolloutStatus(
                 .stalePromotion(stalePromotion);
     }
 
-    /** Sets some of the many fields of a RolloutStatus. */
+    /** Builds a {@link RolloutStatus}. */
     public static final class Builder {
         private final String revision;
         private final String image;

@@ -2,21 +2,21 @@ package io.timecoin.crds.v1alpha1.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a rollout is doing. */
+/** The current step of a rollout. */
 public enum RolloutStep {
-    /** Waves are going out. */
+    /** Masternodes are being upgraded in waves. */
     @JsonProperty("Upgrading")
     UPGRADING,
 
-    /** All masternodes are upgraded; the whole network is being judged. */
+    /** All masternodes are upgraded, and the gates are checking the whole network. */
     @JsonProperty("FinalGate")
     FINAL_GATE,
 
-    /** Upgraded masternodes return to the stable revision. */
+    /** Upgraded masternodes are being rolled back to the stable revision. */
     @JsonProperty("RollingBack")
     ROLLING_BACK,
 
-    /** All masternodes are back; the whole network is being judged. */
+    /** All masternodes are rolled back, and the gates are checking the whole network. */
     @JsonProperty("FinalGateOfRollback")
     FINAL_GATE_OF_ROLLBACK,
 
@@ -24,15 +24,15 @@ public enum RolloutStep {
     @JsonProperty("Paused")
     PAUSED,
 
-    /** It is done. */
+    /** It completed successfully. */
     @JsonProperty("Complete")
     COMPLETE,
 
-    /** It failed and was taken back. */
+    /** It failed and was rolled back. */
     @JsonProperty("RolledBack")
     ROLLED_BACK,
 
-    /** It failed and could not be taken back. */
+    /** It failed and could not be rolled back. */
     @JsonProperty("Failed")
     FAILED
 }

@@ -5,7 +5,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which rules the chain follows, and which are to come. */
+/** The active rule set and any pending protocol upgrade. */
 @ApiBlock
 public record RulesStatus(
         @JsonPropertyDescription("The active rule set.") int inForce,

@@ -8,7 +8,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A masternode that joins or leaves: one at a time. */
+/** The status of the masternode that is joining or leaving. Only one does so at a time. */
 @ApiBlock
 public record ScalingStatus(
         @JsonPropertyDescription("Name of the masternode.") @Required String masternode,

@@ -2,21 +2,21 @@ package io.timecoin.crds.v1alpha1.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is being done about a masternode that joins or leaves. */
+/** The current step of a masternode that is joining or leaving. */
 public enum ScalingStep {
-    /** It runs as a full node until it follows the chain. */
+    /** It runs as a full node until it has caught up with the chain. */
     @JsonProperty("Syncing")
     SYNCING,
 
-    /** It is being registered; it counts once a block has done it. */
+    /** It is being registered, which takes effect with a block. */
     @JsonProperty("Joining")
     JOINING,
 
-    /** It is being deregistered; it counts until a block has done it. */
+    /** It is being deregistered, and remains a member until that takes effect with a block. */
     @JsonProperty("Leaving")
     LEAVING,
 
-    /** The chain counts it no more, and it is being stopped. */
+    /** It is deregistered and is being stopped. */
     @JsonProperty("Removing")
     REMOVING
 }

@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.timecoin.crds.v1alpha1.ApiBlock;
 import org.jspecify.annotations.Nullable;
 
-/** A registered masternode without a seat, whoever runs it. */
+/** The status of a registered masternode without a seat, from any owner. */
 @ApiBlock
 public record StandbyStatus(
         @JsonPropertyDescription("Node ID, 64 hex digits.") @Required String nodeId,

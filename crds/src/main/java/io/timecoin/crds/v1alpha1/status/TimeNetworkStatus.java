@@ -6,7 +6,7 @@ import io.timecoin.crds.v1alpha1.ApiBlock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What was seen of a network. */
+/** The observed state of a network. */
 @ApiBlock
 public record TimeNetworkStatus(
         @JsonPropertyDescription("Generation of the spec that this status reflects.")
@@ -45,7 +45,7 @@ public record TimeNetworkStatus(
                         "Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal, VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or Stalled while true; Seated and FaultTolerant on an open chain under rule set 3; Hibernated while spec.hibernate names masternodes; BackedUp and ConsoleAvailable where the spec asks for them.")
                 List<Condition> conditions) {
 
-    /** The status of a network that is awake. */
+    /** Creates a status without hibernation, repair or a pending change. */
     public TimeNetworkStatus(
             @Nullable Long observedGeneration,
             @Nullable Phase phase,
@@ -92,12 +92,12 @@ public record TimeNetworkStatus(
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
     }
 
-    /** A builder that begins with nothing. */
+    /** Returns an empty builder. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** A builder that begins with these values. */
+    /** Returns a builder initialized with these values. */
     public Builder toBuilder() {
         return new Builder()
                 .observedGeneration(observedGeneration)
@@ -121,7 +121,7 @@ public record TimeNetworkStatus(
                 .conditions(conditions);
     }
 
-    /** Sets some of the many fields of a TimeNetworkStatus. */
+    /** Builds a {@link TimeNetworkStatus}. */
     public static final class Builder {
         private @Nullable Long observedGeneration;
         private @Nullable Phase phase;

@@ -1,4 +1,4 @@
-/** What was seen of a network: one record per block of {@code status}. */
+/** Defines the observed state of a network, with one record per object in {@code status}. */
 @NullMarked
 package io.timecoin.crds.v1alpha1.status;
 

@@ -8,24 +8,24 @@ import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.ScalarEvent;
 
-/** Writes plain blanks for the tabs and no-break spaces that editors and web pages put between the parts of a text. */
+/** Replaces the tabs and no-break spaces that editors and web pages put between YAML tokens with plain spaces. */
 final class Blanks {
     private static final Pattern SPECIAL = Pattern.compile("[\\t\\p{Zs}&&[^ ]]");
     private static final Pattern INDENTATION = Pattern.compile("(?m)^[\\t\\p{Zs}]+");
 
-    /** How far a tab indents is not known, so it stays, to be refused; before a comment it means nothing. */
+    /** An indenting tab has no known width, so it is kept and rejected later. Before a comment it is harmless. */
     private static final Pattern SEPARATION =
             Pattern.compile("(?m)(^[\\t ]+(?=[^\\t #\\n]))|[\\t\\p{Zs}]");
 
-    /** In a text within brackets, as JSON is, indentation means nothing. */
+    /** Detects a flow-style document, such as JSON, where indentation is insignificant. */
     private static final Pattern BRACKETS = Pattern.compile("\\A\\s*[\\[{]");
 
     private Blanks() {}
 
     /**
-     * The text with one plain blank for each other one; those within its values stay.
+     * Replaces each special space with a plain one, except inside scalar values.
      *
-     * @throws YAMLException when it is no YAML
+     * @throws YAMLException if the text is not valid YAML
      */
     static String plain(Yaml yaml, String text) {
         if (!SPECIAL.matcher(text).find()) {

@@ -36,23 +36,23 @@ public final class CheckedOutput extends PrintStream {
         this.recorder = recorder;
     }
 
-    /** The standard output of this process. */
+    /** Wraps the standard output of this process. */
     public static CheckedOutput standardOutput() {
         return new CheckedOutput(new FileOutputStream(FileDescriptor.out), System.out.charset());
     }
 
-    /** The standard error of this process. */
+    /** Wraps the standard error of this process. */
     public static CheckedOutput standardError() {
         return new CheckedOutput(new FileOutputStream(FileDescriptor.err), System.err.charset());
     }
 
-    /** One write for a line and its end, so that lines of several processes do not mix. */
+    /** Writes the line and its separator at once, so that lines from several processes do not interleave. */
     @Override
     public void println(@Nullable String line) {
         print(line + System.lineSeparator());
     }
 
-    /** Why output was lost. A closed pipe, as with {@code | head}, is no failure: its reader wants no more. */
+    /** Returns why output was lost, if it was. A closed pipe, as with {@code | head}, is not a failure. */
     public Optional<String> failure() {
         flush();
         return Optional.ofNullable(recorder.firstFailure.get())
@@ -61,9 +61,9 @@ public final class CheckedOutput extends PrintStream {
     }
 
     /**
-     * Reports lost output, and returns the code to exit with. A command that failed keeps its own code, which says more.
+     * Reports lost output, and returns the exit code. A command that failed keeps its own, more specific code.
      *
-     * @param program the name that begins the message
+     * @param program the name that prefixes the message
      * @param commandCode the exit code of the command
      */
     public int exitCode(String program, int commandCode, PrintStream err) {
@@ -85,7 +85,7 @@ public final class CheckedOutput extends PrintStream {
         return EXIT_CODE;
     }
 
-    /** Java exposes no error number, and the message is translated, so this compares it with that of a closed pipe. */
+    /** Java exposes no errno and the message is localized, so this compares it with that of a real closed pipe. */
     private static boolean isClosedPipe(IOException failure) {
         try {
             Pipe pipe = Pipe.open();

@@ -14,34 +14,34 @@ import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Reads YAML of people, and JSON as part of it. Aliases and merge keys are resolved; what web pages and chats add when a
- * text is copied from them (a fence around it, no-break spaces between its parts) is left out.
+ * Parses user-written YAML or JSON. It resolves aliases and merge keys, and ignores artifacts of copying from web pages
+ * and chats: a Markdown code fence, and no-break spaces between tokens.
  */
 public final class YamlText {
-    /** How values without quotes are read. */
+    /** Selects how unquoted scalars are interpreted. */
     public enum Values {
-        /** As text, letter by letter: {@code off}, {@code 1.10} and {@code 0755} stay what was written. */
+        /** As literal strings: {@code off}, {@code 1.10} and {@code 0755} stay as written. */
         WORDS,
         /** By the rules of YAML 1.1, as Kubernetes reads them: {@code off} is false. */
         TYPES
     }
 
-    /** The first line of a fence of Markdown; no word of YAML begins with a backtick. */
+    /** The opening line of a Markdown code fence. No YAML token starts with a backtick. */
     private static final Pattern FENCE = Pattern.compile("\\A(\\s*)```[^\\n]*");
 
     private static final Pattern END_OF_FENCE = Pattern.compile("\\n\\s*```\\s*\\z");
 
     private static final Pattern TAB_INDENTATION = Pattern.compile(" *\\t");
 
-    /** Tabs and line ends are the only ones that a text holds. */
+    /** Control characters other than tab and line feed. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\t\\n]]");
 
     private YamlText() {}
 
     /**
-     * The documents of a text that are not empty, in their order.
+     * Parses the non-empty documents of a text, in order.
      *
-     * @throws IllegalArgumentException when it is no YAML; the message names line, column and cause
+     * @throws IllegalArgumentException if the text is not valid YAML; the message gives the line, column and cause
      */
     public static List<JsonNode> read(String text, Values values) {
         String unfenced = withoutFence(text);
@@ -70,7 +70,7 @@ public final class YamlText {
         return documents;
     }
 
-    /** The caller limits the length of a text, and the tree what aliases make of it. */
+    /** Disables the parser's limits: the caller limits the text length, and {@link YamlTree} limits alias expansion. */
     private static Yaml yaml() {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
@@ -79,7 +79,7 @@ public final class YamlText {
         return new Yaml(options);
     }
 
-    /** Lines keep their numbers. */
+    /** Removes a code fence and preserves line numbers. */
     private static String withoutFence(String text) {
         Matcher fence = FENCE.matcher(text);
         return fence.find()
@@ -100,7 +100,7 @@ public final class YamlText {
         }
     }
 
-    /** Where something is, at the beginning of a message. */
+    /** Formats a position as the prefix of an error message. */
     static String place(Mark mark) {
         return "line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + ": ";
     }

@@ -15,11 +15,11 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Makes trees of parsed documents, in which an alias is the very node that its anchor marks. */
+/** Converts parsed YAML nodes into JSON trees. In the input, an alias is the same object as its anchor's node. */
 final class YamlTree {
     /**
-     * Values that aliases may add to a text. Aliases of aliases multiply, so that a few lines could fill any memory
-     * ("billion laughs"); the largest network repeats fewer.
+     * Maximum number of values that aliases may add. Nested aliases grow exponentially, so a few lines could exhaust
+     * memory ("billion laughs"). The largest network needs fewer.
      */
     private static final int MAX_REPEATED = 100_000;
 

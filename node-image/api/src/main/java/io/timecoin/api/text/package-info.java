@@ -1,4 +1,4 @@
-/** Text that all programs share: the YAML that people write (settings, peers, networks), and standard output. */
+/** Provides text I/O shared by all programs: parsing of user-written YAML, and checked standard output. */
 @NullMarked
 package io.timecoin.api.text;
 

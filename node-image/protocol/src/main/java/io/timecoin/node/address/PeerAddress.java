@@ -1,15 +1,15 @@
 package io.timecoin.node.address;
 
 /**
- * Where a peer listens or whence it connected.
+ * A peer's listen address, or the source address of its connection.
  *
- * @param host a name or an IP address literal; an IPv6 literal stands without brackets
+ * @param host a host name or an IP literal; an IPv6 literal has no brackets
  * @param port 1 to 65535
  */
 public record PeerAddress(String host, int port) implements Comparable<PeerAddress> {
     private static final int MAX_PORT = 65_535;
 
-    /** Longest name of the domain name system, in characters. */
+    /** Maximum length of a DNS name, in characters. */
     private static final int MAX_HOST = 253;
 
     public PeerAddress {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where TIME is sent: a digest of the owner's public key (protocol.md, Keys).
+ * A payment address: a hash of the owner's public key (protocol.md, Keys).
  *
- * @param payload the first 20 bytes of SHA-256 of the key
+ * @param payload the first 20 bytes of the key's SHA-256
  */
 public record Address(NetworkType network, Bytes payload) {
     private static final String PREFIX = "TIME";
@@ -18,7 +18,7 @@ public record Address(NetworkType network, Bytes payload) {
     private static final int CHECKSUM_BYTES = 4;
     private static final List<NetworkType> NETWORKS = List.of(NetworkType.values());
 
-    /** Characters of the longest address; shorter ones of 37 are rare. */
+    /** Maximum length in characters. A few addresses have 37. */
     public static final int MAX_LENGTH = 38;
 
     public Address {
@@ -28,14 +28,14 @@ public record Address(NetworkType network, Bytes payload) {
         }
     }
 
-    /** The address of a key's owner. */
+    /** Returns the address of a public key. */
     public static Address of(PublicKey key, NetworkType network) {
         return new Address(network, Sha256.hash(key.bytes()).bytes().slice(0, PAYLOAD_BYTES));
     }
 
     /**
-     * Parses an address of either network, strictly: prefix, digit, base 58, length, checksum, and
-     * that no other text stands for the same address.
+     * Parses an address of either network. Checks the prefix, network digit, Base58 encoding, length and checksum, and
+     * accepts only the canonical form.
      *
      * @throws IllegalArgumentException with the reason
      */
@@ -60,7 +60,7 @@ public record Address(NetworkType network, Bytes payload) {
         return address;
     }
 
-    /** Parses an address as {@link #parse} does, where a text may well be something else. */
+    /** Like {@link #parse}, but returns empty for an invalid address. */
     static Optional<Address> tryParse(String text) {
         try {
             return Optional.of(parse(text));
@@ -86,7 +86,7 @@ public record Address(NetworkType network, Bytes payload) {
         return payload.concat(twice.bytes().slice(0, CHECKSUM_BYTES));
     }
 
-    /** The text that people and scripts use. */
+    /** Returns the text form, which users see and output scripts contain. */
     @Override
     public String toString() {
         return PREFIX + network.addressDigit() + Base58.encode(content());

@@ -4,7 +4,7 @@ import io.timecoin.node.crypto.Bytes;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Base 58 with Bitcoin's alphabet: a number, after one {@code 1} for each leading zero byte. */
+/** Encodes and decodes Base58 with Bitcoin's alphabet. Each leading zero byte becomes a {@code 1}. */
 final class Base58 {
     private static final String ALPHABET =
             "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
@@ -12,8 +12,8 @@ final class Base58 {
     private static final char ZERO = ALPHABET.charAt(0);
 
     /**
-     * Digits that are converted at once: with a byte, their value still fits into an int. Addresses are read and written for
-     * each payment, and {@code BigInteger} takes several times as long.
+     * Digits converted per step; their value times a byte still fits in an int. Every payment encodes and decodes
+     * addresses, and {@code BigInteger} is several times slower.
      */
     private static final int GROUP = 3;
 
@@ -53,12 +53,12 @@ final class Base58 {
     }
 
     /**
-     * The bytes that are written so. No other text is written for the same bytes.
+     * Decodes Base58 text. Each byte sequence has exactly one encoding.
      *
-     * @throws IllegalArgumentException for a character outside of the alphabet
+     * @throws IllegalArgumentException for a character outside the alphabet
      */
     static Bytes decode(String text) {
-        // Big-endian, from the start to the end of the array. A digit is less than a byte.
+        // Big-endian, from index start to the end of the array. A digit needs less than a byte.
         byte[] number = new byte[text.length()];
         int start = number.length;
         for (int first = 0; first < text.length(); first += GROUP) {

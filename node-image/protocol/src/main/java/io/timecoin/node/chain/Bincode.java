@@ -5,10 +5,10 @@ import io.timecoin.node.crypto.Hash;
 import java.util.List;
 
 /**
- * The binary form of the chain's types: what hashes cover, sizes count and stores hold (protocol.md, Types).
+ * Serializes the chain's types in the binary format used for hashes, sizes and storage (protocol.md, Types).
  *
- * <p>Every {@code decode} takes exactly the image that {@code encode} makes, and throws {@link
- * BincodeException} for anything else.
+ * <p>Each {@code decode} method accepts exactly the output of {@code encode}, and throws {@link BincodeException} for
+ * anything else.
  */
 public final class Bincode {
     private static final int OUT_POINT_BYTES = Hash.LENGTH + Integer.BYTES;
@@ -35,7 +35,7 @@ public final class Bincode {
         return write(new BincodeWriter(size(transaction)), transaction).toBytes();
     }
 
-    /** Length in bytes of a transaction's binary form, without making it. */
+    /** Returns a transaction's serialized size in bytes, without serializing it. */
     public static long size(Transaction transaction) {
         return transaction.size();
     }
@@ -51,7 +51,7 @@ public final class Bincode {
         return size;
     }
 
-    /** Length in bytes of a block's binary form, without making it. */
+    /** Returns a block's serialized size in bytes, without serializing it. */
     public static long size(Block block) {
         long size = HEADER_BYTES + 2L * Long.BYTES;
         for (Transaction transaction : block.transactions()) {
@@ -131,7 +131,7 @@ public final class Bincode {
         return write(out, transaction, /* signed= */ true);
     }
 
-    /** The transaction with empty scripts in its inputs. */
+    /** Writes the transaction with empty input scripts. */
     static BincodeWriter writeUnsigned(BincodeWriter out, Transaction transaction) {
         return write(out, transaction, /* signed= */ false);
     }

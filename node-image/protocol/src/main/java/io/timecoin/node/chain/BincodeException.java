@@ -1,6 +1,6 @@
 package io.timecoin.node.chain;
 
-/** Bytes that are no binary image of what they should be; the message says where and why. */
+/** Thrown for malformed binary data. The message gives the offset and the reason. */
 public final class BincodeException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 

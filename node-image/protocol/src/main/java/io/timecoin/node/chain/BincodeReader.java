@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Reads the elements of the binary form one after the other (protocol.md, Types). Lengths are checked
- * against what is left before anything is set aside for them; what does not fit throws {@link
- * BincodeException}.
+ * Reads values sequentially from the binary format (protocol.md, Types). Lengths are checked against the remaining
+ * input before memory is allocated. Malformed input throws {@link BincodeException}.
  */
 public final class BincodeReader {
     private final Bytes image;
@@ -19,7 +18,7 @@ public final class BincodeReader {
         this.image = image;
     }
 
-    /** From 0 to 255. */
+    /** Reads an unsigned byte, 0 to 255. */
     public int u8() {
         return (int) littleEndian(1);
     }
@@ -40,7 +39,7 @@ public final class BincodeReader {
         return value == 1;
     }
 
-    /** So many bytes, which stand without their length. */
+    /** Reads a fixed number of bytes, which have no length prefix. */
     public Bytes raw(int length) {
         int start = take(length);
         return image.slice(start, start + length);
@@ -57,7 +56,7 @@ public final class BincodeReader {
     public String text() {
         Bytes bytes = bytes();
         String text = bytes.toUtf8();
-        // What is no UTF-8 has become another character.
+        // Decoding replaces invalid UTF-8, so a round trip detects it.
         if (!Bytes.utf8(text).equals(bytes)) {
             throw new BincodeException("a text before byte " + position + " is not UTF-8");
         }
@@ -65,9 +64,9 @@ public final class BincodeReader {
     }
 
     /**
-     * Elements after their number.
+     * Reads a length-prefixed list.
      *
-     * @param leastBytes what the smallest element takes
+     * @param leastBytes the minimum serialized size of an element
      */
     public <T> List<T> list(int leastBytes, Supplier<T> element) {
         int count = count(leastBytes);
@@ -78,12 +77,12 @@ public final class BincodeReader {
         return elements;
     }
 
-    /** Whether bytes are left. */
+    /** Whether any input remains. */
     public boolean hasRemaining() {
         return remaining() > 0;
     }
 
-    /** Refuses bytes after the last element. */
+    /** Throws {@link BincodeException} if there are trailing bytes. */
     public void end() {
         if (hasRemaining()) {
             throw malformed(remaining() + " bytes are left over");
@@ -112,7 +111,7 @@ public final class BincodeReader {
         return value;
     }
 
-    /** Moves on by so many bytes, and returns where they start. */
+    /** Consumes {@code length} bytes and returns their offset. */
     private int take(int length) {
         if (remaining() < length) {
             throw malformed(length + " bytes are needed, " + remaining() + " are left");

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Writes the elements of the binary form one after the other (protocol.md, Types). */
+/** Writes values sequentially in the binary format (protocol.md, Types). */
 public final class BincodeWriter {
-    /** Bytes; most of what is written is an output, a header or a transaction, and fits. */
+    /** Initial capacity in bytes; enough for most outputs, headers and transactions. */
     private static final int USUAL_SIZE = 256;
 
     private byte[] out;
@@ -17,12 +17,12 @@ public final class BincodeWriter {
         this(USUAL_SIZE);
     }
 
-    /** @param expected bytes for which room is made at once */
+    /** @param expected initial capacity in bytes */
     BincodeWriter(long expected) {
         out = new byte[Math.toIntExact(expected)];
     }
 
-    /** Makes room for so many bytes more, and returns where they go. */
+    /** Reserves space for more bytes and returns their offset. */
     private int append(int bytes) {
         int start = length;
         length = Math.addExact(start, bytes);
@@ -32,7 +32,7 @@ public final class BincodeWriter {
         return start;
     }
 
-    /** The lowest eight bits. */
+    /** Writes the lowest eight bits. */
     public BincodeWriter u8(int value) {
         int start = append(1);
         out[start] = (byte) value;
@@ -56,14 +56,14 @@ public final class BincodeWriter {
         return u8(value ? 1 : 0);
     }
 
-    /** Bytes of a known number, without length. */
+    /** Writes bytes without a length prefix. */
     public BincodeWriter raw(Bytes bytes) {
         int start = append(bytes.length());
         bytes.copyTo(out, start);
         return this;
     }
 
-    /** Bytes of any number, after their length. */
+    /** Writes bytes with a length prefix. */
     public BincodeWriter bytes(Bytes bytes) {
         return u64(bytes.length()).raw(bytes);
     }

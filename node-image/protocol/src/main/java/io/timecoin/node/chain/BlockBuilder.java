@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Builds blocks. What is built depends on the chain, the members and the transactions only. */
+/** Builds blocks deterministically from the chain tip, the membership and the transactions. */
 public final class BlockBuilder {
 
     /** The version of coinbase transactions (protocol.md, Blocks). */
@@ -17,7 +17,7 @@ public final class BlockBuilder {
 
     private BlockBuilder() {}
 
-    /** The block after the tip, by the first rules, that carries nothing but the payment of the members of its height. */
+    /** Builds the next block under rule set 1, with only a coinbase that pays the given masternodes. */
     public static Block next(Genesis genesis, ChainState state, MemberSet members) {
         return next(
                 genesis,
@@ -29,10 +29,10 @@ public final class BlockBuilder {
     }
 
     /**
-     * The block after the tip: it pays the masternodes registered at its height and carries spends.
+     * Builds the next block, which pays the registered masternodes and includes the given transactions.
      *
-     * @param spends valid one after the other
-     * @param fees what they pay together, in units of 10^-8 TIME
+     * @param spends transactions that are valid in this order
+     * @param fees their total fees, in units of 10^-8 TIME
      */
     public static Block next(
             Genesis genesis,
@@ -69,7 +69,7 @@ public final class BlockBuilder {
     }
 
     /**
-     * What a block pays: one payment for each member of its height, in the order of the set.
+     * Splits a block's reward into one payment per masternode, in the order of the set.
      *
      * @param total reward and fees, in units of 10^-8 TIME
      */

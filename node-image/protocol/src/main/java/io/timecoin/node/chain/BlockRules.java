@@ -13,21 +13,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The rules that make a block valid: a function of the chain before it and nothing else. That its spends are certified
- * is asked of {@link io.timecoin.node.finality.Finality}: a certificate may come later than the block.
+ * Validates a block against the preceding chain and nothing else. The node checks the finality certificates of its
+ * transactions separately, because a certificate may arrive after the block.
  *
- * @param rules of single transactions, as they are in force after the tip
+ * @param rules the transaction rules in force after the tip
  */
 public record BlockRules(Genesis genesis, TransactionRules rules) {
-    /** Bytes of a block's binary form (consensus.md, Finality); reference chains allow half of it. */
+    /** Maximum serialized block size in bytes (consensus.md, Finality). Reference chains allow half of it. */
     public static final int MAX_BLOCK_BYTES = 4_000_000;
 
     /**
-     * Whether a block may follow the tip.
+     * Validates a block as the successor of the tip.
      *
-     * @param members of its height
-     * @param unspent the outputs that may be spent after the tip
-     * @param known whether the form, the owners and the signatures of a transaction of this id have been checked
+     * @param members the membership at the block's height
+     * @param unspent the UTXO set after the tip
+     * @param known whether the format, owners and signatures of the transaction with this ID are already verified
      */
     public BlockVerdict check(
             ChainState state,
@@ -112,7 +112,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
         record Refused(Invalid invalid) implements SpendsVerdict {}
     }
 
-    /** Checks the spends one after the other: each may spend what those before it have paid. */
+    /** Validates the transactions in order; each may spend the outputs of earlier ones. */
     private static SpendsVerdict spends(
             TransactionRules rules, Block block, UtxoSource unspent, Predicate<Hash> known) {
         UtxoOverlay after = new UtxoOverlay(unspent);
@@ -147,8 +147,8 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     }
 
     /**
-     * What is wrong with the body of a block, if its header is known to be right: then all that it carries follows from
-     * the merkle root.
+     * Checks a block's body against a trusted header, whose Merkle root commits to all of it. Returns the error, or
+     * empty if the body matches.
      */
     public static Optional<String> faultOfBody(Block block) {
         if (RuleSet.of(block.header()).isEmpty()) {
@@ -156,7 +156,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                     "its rules, number %d, are those of a later release"
                             .formatted(block.header().version()));
         }
-        // The root of a list whose end is repeated may be that of the list.
+        // Repeating the last transactions of a list can leave its Merkle root unchanged.
         long different = block.transactions().stream().map(Transaction::txid).distinct().count();
         if (different < block.transactions().size()) {
             return Optional.of("it carries a transaction twice");
@@ -222,7 +222,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                         coinbase(
                                 expected.transactions().getFirst(),
                                 block.transactions().getFirst()))
-                // By now both have the same transactions, of which one root is enough.
+                // Both blocks have the same transactions here, so the expected root can be reused.
                 .or(() ->
                         firstDifference(
                                 new Part(
@@ -250,7 +250,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                         "the list of rewards is not what the coinbase pays");
     }
 
-    /** A part of a block that the rules leave no choice about. */
+    /** A block field whose value the rules fully determine. */
     private record Part(Violation code, String name, Object expected, Object found) {
         boolean differs() {
             return !found.equals(expected);

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the leader of a block chooses beside its spends (consensus.md, Rules).
+ * The rule set and optional motion that a leader chooses for its block (consensus.md, Rules).
  *
- * @param rules of this block and the ones above
+ * @param rules the rule set of this block and later ones
  */
 public record BlockTerms(RuleSet rules, Optional<Motion> motion) {
     private static final String SECOND = "masternode/2";
@@ -29,19 +29,19 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion) {
                             + KEY
                             + ")?");
 
-    /** Under these rules, without a motion. */
+    /** Creates terms without a motion. */
     public BlockTerms(RuleSet rules) {
         this(rules, Optional.empty());
     }
 
-    /** Those that a block states; nothing where its rules are not known. */
+    /** Returns the terms that a block states, or empty if its rule set is unknown. */
     public static Optional<BlockTerms> of(Block block) {
         return RuleSet.of(block.header())
                 .map(rules ->
                         new BlockTerms(rules, statement(block, rules).flatMap(BlockTerms::motion)));
     }
 
-    /** The hash of the membership that a block of rule set 3 says has decided it. */
+    /** Returns the membership hash that a block commits to, or empty before rule set 3. */
     public static Optional<Hash> membershipOf(Block block) {
         return RuleSet.of(block.header())
                 .filter(RuleSet::hasSeats)
@@ -73,9 +73,10 @@ public record BlockTerms(RuleSet rules, Optional<Motion> motion) {
     }
 
     /**
-     * The outputs of the coinbase: the rewards, then one without value for the commitment and the motion, if there is either.
+     * Returns the coinbase outputs: the rewards, then a zero-value output with the commitment and the motion, if either
+     * exists.
      *
-     * @param membership its hash; present exactly under rule set 3
+     * @param membership the membership hash; present only under rule set 3
      */
     List<TxOutput> coinbaseOutputs(List<MasternodeReward> rewards, Optional<Hash> membership) {
         Optional<String> moved =

@@ -2,13 +2,13 @@ package io.timecoin.node.chain;
 
 import java.util.List;
 
-/** What the rules say of a block. */
+/** The result of validating a block. */
 public sealed interface BlockVerdict {
     /**
-     * The block may follow.
+     * The block is a valid successor of the tip.
      *
-     * @param after the tip with this block
-     * @param changes what it does to the set of unspent outputs, in order
+     * @param after the chain state after this block
+     * @param changes its changes to the UTXO set, in order
      */
     record Valid(ChainState after, List<UtxoChange> changes) implements BlockVerdict {
         public Valid {
@@ -19,11 +19,11 @@ public sealed interface BlockVerdict {
     /**
      * The block breaks a rule.
      *
-     * @param sentence for people: what was found and what was expected
+     * @param sentence a human-readable message with the expected and the actual value
      */
     record Invalid(Violation code, String sentence) implements BlockVerdict {}
 
-    /** The rules, in the order in which they are checked. */
+    /** The rule violations, in the order in which they are checked. */
     enum Violation {
         WRONG_VERSION,
         WRONG_HEIGHT,
@@ -31,14 +31,14 @@ public sealed interface BlockVerdict {
         WRONG_TIMESTAMP,
         TOO_LARGE,
         NO_COINBASE,
-        /** The coinbase states a motion that the membership does not admit. */
+        /** The coinbase states a motion that is not admissible for this membership. */
         WRONG_MOTION,
-        /** A spend breaks a rule of {@link TransactionVerdict}. */
+        /** A transaction is invalid; see {@link TransactionVerdict}. */
         INVALID_TRANSACTION,
         WRONG_MERKLE_ROOT,
         WRONG_BLOCK_REWARD,
         WRONG_COINBASE,
-        /** The list of rewards is not what the coinbase pays. */
+        /** The reward list does not match the coinbase outputs. */
         WRONG_REWARDS
     }
 }

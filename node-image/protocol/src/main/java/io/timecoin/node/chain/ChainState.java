@@ -4,13 +4,13 @@ import io.timecoin.node.crypto.Hash;
 import java.util.List;
 
 /**
- * The tip of a chain: all that the rules for the next block need to know of those before.
+ * The state at the chain tip that is needed to validate the next block.
  *
  * @param timestamp of the last block, seconds since 1970
- * @param utxo the outputs that are unspent after the last block
+ * @param utxo the accumulator of the UTXO set after the last block
  */
 public record ChainState(long height, Hash hash, long timestamp, UtxoAccumulator utxo) {
-    /** The state after the first block. */
+    /** Returns the state after the genesis block. */
     public static ChainState genesis(Genesis genesis) {
         Block block = genesis.block();
         return new ChainState(
@@ -20,7 +20,7 @@ public record ChainState(long height, Hash hash, long timestamp, UtxoAccumulator
                 UtxoAccumulator.EMPTY.apply(genesis.changes()));
     }
 
-    /** The state after one more block, which the caller has checked. */
+    /** Returns the state after the next block, which the caller has validated. */
     public ChainState after(Block block, List<UtxoChange> changes) {
         return new ChainState(
                 block.height(), block.hash(), block.header().timestamp(), utxo.apply(changes));

@@ -7,22 +7,20 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
-/**
- * What a transaction must pay (consensus.md, Membership, protocol.md, Transactions). Amounts are units of 10^-8 TIME.
- */
+/** Defines the fee rules (consensus.md, Membership, protocol.md, Transactions). Amounts are units of 10^-8 TIME. */
 public final class Fees {
-    /** The smallest fee: 0.001 TIME. The reference takes a hundredth of it, against its own documents. */
+    /** The minimum fee: 0.001 TIME. The reference node accepts a hundredth of it, contrary to its documentation. */
     public static final long MINIMUM = 100_000;
 
-    /** The fee is at least what is charged divided by this: 0.1 %. */
+    /** The fee must be at least the charged amount divided by this: 0.1 %. */
     public static final long RATE_DIVISOR = 1_000;
 
-    /** The smallest output, except for 0. */
+    /** The dust limit: the smallest nonzero output value. */
     public static final long DUST = 546;
 
     private Fees() {}
 
-    /** The least fee of a transaction of which so much is charged: see {@link RuleSet#chargesGains}. */
+    /** Returns the minimum fee for a charged amount; see {@link RuleSet#chargesGains}. */
     public static long least(long charged) {
         return Math.max(MINIMUM, leastByRate(charged));
     }
@@ -31,7 +29,7 @@ public final class Fees {
         return charged / RATE_DIVISOR;
     }
 
-    /** What addresses receive beyond what they put in. Neither inputs nor outputs may sum up to more than 63 bits. */
+    /** Returns the sum of all addresses' net gains. The input and output totals must each fit in 63 bits. */
     static long gains(Transaction transaction, List<Utxo> spent) {
         Map<Bytes, Long> balances = new LinkedHashMap<>();
         for (TxOutput output : transaction.outputs()) {
@@ -51,7 +49,7 @@ public final class Fees {
         return value > 0 && value < DUST;
     }
 
-    /** The sum of unsigned amounts; nothing where it does not fit into 63 bits. */
+    /** Returns the sum of unsigned amounts, or empty if it does not fit in 63 bits. */
     static <T> OptionalLong sum(List<T> outputs, ToLongFunction<T> value) {
         long sum = 0;
         for (T output : outputs) {

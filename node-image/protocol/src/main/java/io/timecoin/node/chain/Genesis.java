@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The settings of a network, and its first block, whose hash commits to all of them.
+ * A chain's initial settings and its genesis block, whose hash commits to all of them.
  *
- * <p>The hash of that block is the network's chain id: peers compare it, and signatures bind it.
+ * <p>That hash is the chain ID: peers compare it, and signatures cover it.
  *
- * @param network the network's name, for people
+ * @param network the network's display name
  * @param blockIntervalSeconds time between two slots
  * @param genesisTime the slot of height 0, in seconds since 1970
- * @param admission who may become a masternode later
- * @param members the masternodes that decide the first heights; kept sorted by public key
- * @param allocations what the first block pays, in order
+ * @param admission the rule for registering masternodes later
+ * @param members the initial voters, sorted by public key
+ * @param allocations the initial balances, in output order
  */
 public record Genesis(
         String network,
@@ -36,7 +36,7 @@ public record Genesis(
     private static final String SCRIPT_PREFIX = "genesis:";
 
     /**
-     * A payment of the first block.
+     * An initial balance, paid by the genesis block.
      *
      * @param amount units of 10^-8 TIME, at least 1
      */
@@ -60,7 +60,7 @@ public record Genesis(
         supply(allocations);
     }
 
-    /** The settings of a network whose masternodes never change. */
+    /** Creates the genesis of a closed chain, whose masternodes never change. */
     public Genesis(
             String network,
             NetworkType type,
@@ -78,29 +78,28 @@ public record Genesis(
                 allocations);
     }
 
-    /** The settings as one line of JSON, always the same for the same settings. */
+    /** Returns the settings as canonical single-line JSON. */
     public String toJson() {
         return GenesisJson.write(this);
     }
 
     /**
-     * Reads settings in JSON, in any layout.
+     * Parses the settings from JSON in any layout.
      *
-     * @throws IllegalArgumentException if a value is missing, unknown or wrong; the message names its
-     *     path
+     * @throws IllegalArgumentException if a value is missing, unknown or invalid; the message gives its path
      */
     public static Genesis parse(String json) {
         return GenesisJson.read(json);
     }
 
-    /** The members of the first heights. */
+    /** Returns the initial voters. */
     public MemberSet memberSet() {
         return new MemberSet(members);
     }
 
     /**
-     * The first block, in the form of protocol v1 (protocol.md, Genesis). Its first output is worth nothing
-     * and carries the hash of the settings.
+     * Returns the genesis block in the format of protocol v1 (protocol.md, Genesis). Its first output has value 0 and
+     * carries the hash of the settings.
      */
     public Block block() {
         List<TxOutput> outputs = new ArrayList<>();
@@ -121,17 +120,17 @@ public record Genesis(
         return new Block(header, List.of(coinbase), List.of());
     }
 
-    /** What the first block does to the empty set of unspent outputs. */
+    /** Returns the genesis block's changes to the empty UTXO set. */
     public List<UtxoChange> changes() {
         return TransactionEffects.of(block().transactions().getFirst(), List.of());
     }
 
-    /** The hash of the first block: the chain id. Computed on each call. */
+    /** Returns the genesis hash, which is the chain ID. It is computed on each call. */
     public Hash hash() {
         return block().hash();
     }
 
-    /** When the slot of a height opens; also the timestamp of its block. */
+    /** Returns the start of a height's slot, which is also its block's timestamp. */
     public Instant slotTime(long height) {
         return Instant.ofEpochSecond(
                 Math.addExact(genesisTime, Math.multiplyExact(height, blockIntervalSeconds)));

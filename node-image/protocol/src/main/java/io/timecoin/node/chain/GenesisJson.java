@@ -16,14 +16,14 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import java.util.List;
 
-/** The settings of a network in JSON. */
+/** Reads and writes the genesis settings as JSON. */
 final class GenesisJson {
-    /** Characters of a network's or a masternode's name; both appear in handshakes. */
+    /** Maximum length of a network or masternode name; both appear in handshakes. */
     private static final int MAX_NAME = 64;
 
     private static final int MAX_INTERVAL_SECONDS = 86_400;
 
-    /** The last second of the year 9999: above stand milliseconds, by mistake. */
+    /** The last second of the year 9999. Larger values are probably milliseconds. */
     private static final long MAX_TIME = 253_402_300_799L;
 
     private static final int MAX_ALLOCATIONS = 10_000;
@@ -37,7 +37,7 @@ final class GenesisJson {
         root.put("block_interval_seconds", genesis.blockIntervalSeconds());
         root.put("genesis_time", genesis.genesisTime());
         if (genesis.admission() != AdmissionRule.CLOSED) {
-            // Left out where it is closed: so the networks from before it existed keep their id.
+            // Omitted when closed, so that chains created before this field keep their chain ID.
             root.put("admission", genesis.admission().wireName());
         }
         ArrayNode members = root.putArray("members");

@@ -4,7 +4,7 @@ import io.timecoin.node.crypto.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Fixed-width little-endian integers, as every hash and signature of the protocol takes them. */
+/** Encodes fixed-width little-endian integers, as used in all hashes and signatures of the protocol. */
 public final class LittleEndian {
     private LittleEndian() {}
 
@@ -16,7 +16,7 @@ public final class LittleEndian {
         return Bytes.of(buffer(Long.BYTES).putLong(value).array());
     }
 
-    /** Reads eight bytes from the offset; the result is to be understood as unsigned. */
+    /** Reads eight bytes at an offset as an unsigned 64-bit value. */
     public static long readU64(Bytes bytes, int offset) {
         return ByteBuffer.wrap(bytes.toArray()).order(ByteOrder.LITTLE_ENDIAN).getLong(offset);
     }

@@ -9,17 +9,17 @@ import io.timecoin.node.masternode.MembershipRecord;
 import java.util.Optional;
 
 /**
- * The rules of outputs by which masternodes join and leave. Whether a valid one has an effect is decided when it stands
- * in a block: a certified transaction is always valid to include (consensus.md, Finality).
+ * Validates outputs that register or deregister masternodes. Whether a valid one takes effect is decided only when it
+ * is in a block, so that a certified transaction can always be included (consensus.md, Finality).
  */
 record MembershipRules(NetworkType network, AdmissionRule admission) {
-    /** What is wrong with an output, or nothing; nothing also where it is no such record. */
+    /** Returns why an output's membership record is invalid, or empty if it is valid or there is none. */
     Optional<String> faultOf(TxOutput output) {
         Optional<MembershipRecord> record = MembershipRecord.parse(output.scriptPubkey(), network);
         return record.isPresent() ? faultOf(record.get(), output.value()) : Optional.empty();
     }
 
-    /** Whether each record of the transaction is signed by the masternode that it is about. */
+    /** Whether every membership record in the transaction is signed by its masternode. */
     boolean areSigned(Transaction transaction, Hash chainId, SignatureVerifier verifier) {
         for (TxOutput output : transaction.outputs()) {
             Optional<MembershipRecord> parsed =

@@ -5,16 +5,16 @@ import io.timecoin.node.crypto.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The merkle root of a block's transactions (protocol.md, Types). */
+/** Computes the Merkle root of a block's transactions (protocol.md, Types). */
 public final class Merkle {
     private Merkle() {}
 
-    /** The root over the ids of the transactions, in their order. */
+    /** Returns the root over the transaction IDs, in order. */
     public static Hash rootOf(List<Transaction> transactions) {
         return root(transactions.stream().map(Transaction::txid).toList());
     }
 
-    /** The root over leaves: one leaf itself, 32 zero bytes for none. */
+    /** Returns the root over the leaves: the leaf itself if there is one, and 32 zero bytes if there are none. */
     public static Hash root(List<Hash> leaves) {
         List<Hash> level = leaves;
         while (level.size() > 1) {

@@ -3,7 +3,7 @@ package io.timecoin.node.chain;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The two kinds of network (protocol.md). */
+/** The network types, mainnet and testnet, with their constants (protocol.md). */
 public enum NetworkType {
     MAINNET("mainnet", '1', 24_000, 24_001, 1_767_225_600L),
     TESTNET("testnet", '0', 24_100, 24_101, 1_764_547_200L);
@@ -27,27 +27,27 @@ public enum NetworkType {
         return wireName;
     }
 
-    /** The digit of addresses after the prefix {@code TIME}. */
+    /** The digit that follows the prefix {@code TIME} in addresses. */
     public char addressDigit() {
         return addressDigit;
     }
 
-    /** The port on which peers are expected unless told otherwise. */
+    /** The default P2P port. */
     public int p2pPort() {
         return p2pPort;
     }
 
-    /** The port of JSON-RPC unless told otherwise. */
+    /** The default JSON-RPC port. */
     public int rpcPort() {
         return rpcPort;
     }
 
-    /** When the reference's network of this kind began, in seconds since 1970. */
+    /** The genesis time of the reference network of this type, in seconds since 1970. */
     public long genesisTime() {
         return genesisTime;
     }
 
-    /** The kind of such a name, case sensitive. */
+    /** Returns the type with this case-sensitive wire name. */
     public static Optional<NetworkType> ofWireName(String name) {
         return Arrays.stream(values()).filter(type -> type.wireName.equals(name)).findFirst();
     }

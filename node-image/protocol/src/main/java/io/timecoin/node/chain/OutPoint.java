@@ -3,16 +3,16 @@ package io.timecoin.node.chain;
 import io.timecoin.node.crypto.Hash;
 
 /**
- * One output of a transaction (protocol.md, Types).
+ * Identifies one output of a transaction (protocol.md, Types).
  *
  * @param vout index of the output, unsigned 32 bits
  */
 public record OutPoint(Hash txid, int vout) implements Comparable<OutPoint> {
 
     /**
-     * Reads what {@link #toString} writes.
+     * Parses {@code txid:vout}.
      *
-     * @throws IllegalArgumentException that says what is wrong
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static OutPoint parse(String text) {
         String[] parts = text.split(":", -1);
@@ -22,7 +22,7 @@ public record OutPoint(Hash txid, int vout) implements Comparable<OutPoint> {
         return new OutPoint(Hash.fromHex(parts[0]), Integer.parseUnsignedInt(parts[1]));
     }
 
-    /** As generated, which takes several times as long under the node's compiler. */
+    /** Equivalent to the generated method, which is several times slower under the node's JIT compiler. */
     @Override
     public boolean equals(Object other) {
         return other instanceof OutPoint that && vout == that.vout && txid.equals(that.txid);
@@ -39,7 +39,7 @@ public record OutPoint(Hash txid, int vout) implements Comparable<OutPoint> {
         return byTransaction == 0 ? Integer.compareUnsigned(vout, other.vout) : byTransaction;
     }
 
-    /** The form in which people and the RPC name it. */
+    /** Returns {@code txid:vout}, the form used in RPC and messages. */
     @Override
     public String toString() {
         return txid + ":" + Integer.toUnsignedString(vout);

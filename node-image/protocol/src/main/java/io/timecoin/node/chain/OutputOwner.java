@@ -6,11 +6,11 @@ import io.timecoin.node.masternode.MembershipRecord;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Who may spend an output: what its script says. */
+/** Determines the owner of an output from its script. */
 public final class OutputOwner {
     private OutputOwner() {}
 
-    /** The owner that a script names; nothing where nobody can spend such an output on this network. */
+    /** Returns the owner that a script names, or empty if the output is unspendable on this network. */
     public static Optional<Address> of(Bytes scriptPubkey, NetworkType network) {
         if (scriptPubkey.length() > Address.MAX_LENGTH) {
             return MembershipRecord.parse(scriptPubkey, network)
@@ -23,15 +23,15 @@ public final class OutputOwner {
     /** Whether the key may spend an output with this script. */
     static boolean isOwner(PublicKey key, Bytes scriptPubkey, NetworkType network) {
         Address address = Address.of(key, network);
-        // An address has one form, and to write it costs less than to read it.
+        // Addresses are canonical, and encoding one is cheaper than parsing one.
         return scriptPubkey.length() > Address.MAX_LENGTH
                 ? of(scriptPubkey, network).filter(address::equals).isPresent()
                 : scriptPubkey.equals(Bytes.utf8(address.toString()));
     }
 
     /**
-     * The script by which the owner of an output is usually paid: its own, but for one that locks the collateral of a
-     * masternode. Whoever looks for an owner's coins finds both under one script.
+     * Returns the script under which an output is indexed: the owner's address for masternode collateral, otherwise the
+     * script itself. One lookup therefore finds both an owner's coins and collateral.
      */
     public static Bytes account(Bytes scriptPubkey) {
         if (scriptPubkey.length() <= Address.MAX_LENGTH) {

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What makes a block a recovery block: its second transaction, which has no inputs (protocol.md, Recovery). {@link
- * BlockRules} refuses such a transaction, so consensus cannot decide one.
+ * Marks a recovery block. It is the block's second transaction and has no inputs (protocol.md, Recovery). Consensus
+ * cannot commit one, because {@link BlockRules} rejects it.
  *
  * @param record digest of the survivors' statements
  * @param seated the voters after the block

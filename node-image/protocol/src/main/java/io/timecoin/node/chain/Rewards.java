@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a block pays and to whom (consensus.md, Membership, protocol.md, Blocks). Amounts are units of 10^-8 TIME.
+ * Computes and splits block rewards (consensus.md, Membership, protocol.md, Blocks). Amounts are units of 10^-8 TIME.
  *
- * <p>⌊10^10 · (1 + ln n)⌋ comes from a table, because floating point has no place in a rule.
+ * <p>⌊10^10 · (1 + ln n)⌋ comes from a table, because consensus rules must not depend on floating point.
  */
 public final class Rewards {
     /** The largest network that the table covers. */

@@ -3,13 +3,13 @@ package io.timecoin.node.chain;
 import java.util.List;
 import java.util.Optional;
 
-/** The sets of rules that this release knows (consensus.md, Rules). A block's header names its own by number. */
+/** The versions of the consensus rules that this release supports (consensus.md, Rules). Block headers state theirs. */
 public enum RuleSet {
-    /** Those of release 1.0.0. */
+    /** The rules of release 1.0.0. */
     FIRST(1),
-    /** Masternodes that sign nothing leave the set, and change costs no fee. */
+    /** Masternodes that stop signing are removed from the set, and change outputs incur no fee. */
     SECOND(2),
-    /** Votes are seats that motions give and take, and a payment may have any number of ancestors in the mempool. */
+    /** Motions grant and revoke voting seats, and a payment may have any number of ancestors in the mempool. */
     THIRD(3);
 
     public static final RuleSet NEWEST = THIRD;
@@ -22,12 +22,12 @@ public enum RuleSet {
         this.number = number;
     }
 
-    /** The version in the header of a block. */
+    /** The value of the version field in block headers. */
     public int number() {
         return number;
     }
 
-    /** Nothing for rules of a later release. */
+    /** Returns the rule set with this number, or empty if this release does not support it. */
     public static Optional<RuleSet> of(int number) {
         for (RuleSet rules : ALL) {
             if (rules.number == number) {
@@ -37,12 +37,12 @@ public enum RuleSet {
         return Optional.empty();
     }
 
-    /** Those of a block; the version of the genesis block means something else. */
+    /** Returns a block's rule set, if supported. The genesis header's version is not a rule set number. */
     public static Optional<RuleSet> of(BlockHeader header) {
         return header.height() == 0 ? Optional.of(FIRST) : of(header.version());
     }
 
-    /** Those that may follow, if this release knows them. */
+    /** Returns the next rule set, if this release supports one. */
     public Optional<RuleSet> next() {
         return of(number + 1);
     }
@@ -52,12 +52,12 @@ public enum RuleSet {
         return this != FIRST;
     }
 
-    /** Whether the fee is a share of what addresses gain, and not of all outputs. */
+    /** Whether the fee is charged on the net gains of addresses instead of on all outputs. */
     public boolean chargesGains() {
         return this != FIRST;
     }
 
-    /** Whether a registration makes a standby, and every coinbase commits to the membership. */
+    /** Whether a registration creates a standby, and every coinbase commits to the membership. */
     public boolean hasSeats() {
         return compareTo(THIRD) >= 0;
     }

@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value in a file of settings. What is wrong with it is said with its path.
+ * A JSON value in a settings file. Validation errors include its path.
  *
  * @param path such as {@code genesis.members[2].tier}
  */
 record SettingsNode(String path, JsonNode node) {
-    /** A field, which must be there. */
+    /** Returns a required field. */
     SettingsNode field(String name) {
         JsonNode value = node.path(name);
         SettingsNode field = new SettingsNode(path + "." + name, value);
@@ -25,12 +25,12 @@ record SettingsNode(String path, JsonNode node) {
         return field;
     }
 
-    /** A field that may be left out. */
+    /** Returns an optional field. */
     Optional<SettingsNode> optional(String name) {
         return node.has(name) ? Optional.of(field(name)) : Optional.empty();
     }
 
-    /** Refuses anything but an object with some of these fields. */
+    /** Requires an object that has no fields other than these. */
     void requireOnly(String... known) {
         if (!node.isObject()) {
             throw wrong("must be an object");
@@ -43,7 +43,7 @@ record SettingsNode(String path, JsonNode node) {
         }
     }
 
-    /** A text of 1 to so many characters. */
+    /** Returns a string of 1 to {@code limit} characters. */
     String text(int limit) {
         String text = node.textValue();
         if (text == null || text.isEmpty() || text.length() > limit) {
@@ -52,7 +52,7 @@ record SettingsNode(String path, JsonNode node) {
         return text;
     }
 
-    /** An integer between two bounds, both allowed. */
+    /** Returns an integer within inclusive bounds. */
     long integer(long least, long most) {
         boolean fits = node.isIntegralNumber() && node.canConvertToLong();
         if (!fits || node.longValue() < least || node.longValue() > most) {
@@ -61,7 +61,7 @@ record SettingsNode(String path, JsonNode node) {
         return node.longValue();
     }
 
-    /** The elements of an array of at most so many. */
+    /** Returns the elements of an array of at most {@code limit} elements. */
     List<SettingsNode> elements(int limit) {
         if (!node.isArray() || node.size() > limit) {
             throw wrong("must be an array of at most " + limit + " elements");
@@ -71,7 +71,7 @@ record SettingsNode(String path, JsonNode node) {
                 .toList();
     }
 
-    /** A text that stands for something else; the conversion throws IllegalArgumentException. */
+    /** Converts a string value. The conversion reports errors with IllegalArgumentException. */
     <T> T convert(Function<String, T> conversion) {
         String text = node.textValue();
         if (text == null) {
@@ -80,7 +80,7 @@ record SettingsNode(String path, JsonNode node) {
         return check(() -> conversion.apply(text));
     }
 
-    /** What is wrong with the whole, said with this path unless the message has one. */
+    /** Runs a validating supplier, and prefixes its error with this path unless the error already has one. */
     <T> T check(Supplier<T> value) {
         try {
             return value.get();
@@ -95,7 +95,7 @@ record SettingsNode(String path, JsonNode node) {
         return new WrongSetting(path + " " + problem, null);
     }
 
-    /** A problem that names its path. */
+    /** A validation error whose message includes the path. */
     private static final class WrongSetting extends IllegalArgumentException {
         private static final long serialVersionUID = 1;
 

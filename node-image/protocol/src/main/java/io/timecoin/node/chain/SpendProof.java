@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An owner's agreement to a spend, as it stands in {@link TxInput#scriptSig()}: the public key, then the signature
- * (consensus.md, Membership). The key must be the one that the address of the spent output is made of.
+ * The content of {@link TxInput#scriptSig()}: the owner's public key, then the signature (consensus.md, Membership).
+ * The key must hash to the address of the spent output.
  *
- * <p>What is signed covers the whole transaction and the network, so inputs of one owner carry equal proofs.
+ * <p>The signature covers the whole transaction and the chain ID, so all inputs of one owner carry the same proof.
  */
 public record SpendProof(PublicKey key, Signature signature) {
     /** Length of the script in bytes. */
@@ -22,7 +22,7 @@ public record SpendProof(PublicKey key, Signature signature) {
 
     private static final Bytes DOMAIN = Bytes.utf8("TIME transaction/1\n");
 
-    /** Reads a script; nothing where it has another length. */
+    /** Parses an input script, or returns empty if its length is wrong. */
     public static Optional<SpendProof> parse(Bytes scriptSig) {
         if (scriptSig.length() != LENGTH) {
             return Optional.empty();
@@ -33,38 +33,38 @@ public record SpendProof(PublicKey key, Signature signature) {
                         new Signature(scriptSig.slice(PublicKey.LENGTH, LENGTH))));
     }
 
-    /** The script of an input. */
+    /** Serializes the proof as an input script. */
     public Bytes toScriptSig() {
         return key.bytes().concat(signature.bytes());
     }
 
     /**
-     * What every owner of an input signs: SHA-256 of a domain text, the chain id and the transaction's binary form with
-     * empty scripts.
+     * Returns the signature hash that every input's owner signs: the SHA-256 of a domain tag, the chain ID and the
+     * serialized transaction with empty input scripts.
      *
-     * @param chainId hash of the genesis block: a spend on one network means nothing on another
+     * @param chainId hash of the genesis block, which prevents replay on another network
      */
     public static Bytes signedBytes(Hash chainId, Transaction transaction) {
         BincodeWriter prefix = new BincodeWriter().raw(DOMAIN).raw(chainId.bytes());
         return Sha256.hash(Bincode.writeUnsigned(prefix, transaction).toBytes()).bytes();
     }
 
-    /** Whether the key signed these bytes. */
+    /** Whether the signature is valid for these bytes. */
     public boolean holds(Bytes signedBytes, SignatureVerifier verifier) {
         return verifier.verify(key, signedBytes, signature);
     }
 
-    /** The transaction with the proof of one owner, who owns all inputs. */
+    /** Signs a transaction whose inputs all have the same owner. */
     public static Transaction sign(Hash chainId, Transaction transaction, Signer owner) {
         List<Signer> owners = transaction.inputs().stream().map(_ -> owner).toList();
         return sign(chainId, transaction, owners);
     }
 
     /**
-     * The transaction with the proofs of all owners.
+     * Signs each input of a transaction.
      *
-     * @param owners of the inputs, in their order
-     * @throws IllegalArgumentException for another number of owners than inputs
+     * @param owners one signer per input, in input order
+     * @throws IllegalArgumentException if the numbers of owners and inputs differ
      */
     public static Transaction sign(Hash chainId, Transaction transaction, List<Signer> owners) {
         if (owners.size() != transaction.inputs().size()) {

@@ -9,8 +9,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * A transfer of outputs; without inputs it is the coinbase of a block (protocol.md, Types). Immutable, and equal to
- * another one with the same id.
+ * An immutable transaction; one without inputs is a coinbase (protocol.md, Types). Transactions with the same ID are
+ * equal.
  */
 public final class Transaction {
     private final int version;
@@ -21,14 +21,14 @@ public final class Transaction {
     private final List<OutPoint> spends;
     private final long size;
 
-    /** Nothing until somebody asks for it; two threads that ask at once find the same. */
+    /** Computed lazily. The race between threads is benign, because both compute the same value. */
     private Optional<Hash> txid = Optional.empty();
 
     /**
-     * A transfer.
+     * Creates a transaction.
      *
      * @param version unsigned 32 bits
-     * @param lockTime unsigned 32 bits, without meaning
+     * @param lockTime unsigned 32 bits, not interpreted
      * @param timestamp seconds since 1970
      */
     public Transaction(
@@ -76,12 +76,12 @@ public final class Transaction {
         return spends;
     }
 
-    /** Bytes of its binary form. */
+    /** The serialized size in bytes. */
     long size() {
         return size;
     }
 
-    /** The transaction's identity: SHA-256 over its whole binary form (protocol.md, Types). Computed once. */
+    /** Returns the transaction ID: the SHA-256 of the whole serialized transaction (protocol.md, Types). Cached. */
     public Hash txid() {
         Optional<Hash> known = txid;
         if (known.isEmpty()) {
@@ -91,7 +91,7 @@ public final class Transaction {
         return known.get();
     }
 
-    /** The same transfer with other scripts in its inputs, made from the index of each. */
+    /** Returns a copy whose input scripts are computed from each input's index. */
     Transaction withScripts(IntFunction<Bytes> script) {
         List<TxInput> scripted =
                 IntStream.range(0, inputs.size())

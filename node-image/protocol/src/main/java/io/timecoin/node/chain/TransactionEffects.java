@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What transactions do to the set of unspent outputs. */
+/** Computes the changes that transactions apply to the UTXO set. */
 public final class TransactionEffects {
     private TransactionEffects() {}
 
-    /** The changes of a transaction that spends these outputs: they go first. */
+    /** Returns a transaction's changes: first the spent outputs, then the created ones. */
     static List<UtxoChange> of(Transaction transaction, List<Utxo> spent) {
         List<UtxoChange> changes = new ArrayList<>();
         for (Utxo utxo : spent) {
@@ -21,9 +21,9 @@ public final class TransactionEffects {
     }
 
     /**
-     * The changes of a whole block, without checking anything else about it.
+     * Returns the changes of a whole block, without validating it.
      *
-     * @return nothing where an input is missing
+     * @return empty if an input is missing
      */
     public static Optional<List<UtxoChange>> of(Block block, UtxoSource unspent) {
         UtxoOverlay after = new UtxoOverlay(unspent);

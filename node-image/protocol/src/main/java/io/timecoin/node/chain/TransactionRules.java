@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The rules that make a spend valid: a function of the transaction, the network and the outputs that may be spent
- * (protocol.md, Transactions), some of which reference nodes leave out.
+ * Validates a transaction against the network's parameters and a UTXO set (protocol.md, Transactions). Reference nodes
+ * omit some of these checks.
  *
- * @param chainId hash of the genesis block, which signatures bind
- * @param admission who may become a masternode
- * @param inForce says what a fee is a share of
+ * @param chainId hash of the genesis block, which signatures cover
+ * @param admission the rule for registering masternodes
+ * @param inForce the active rule set, which determines the amount that the fee is charged on
  */
 public record TransactionRules(
         NetworkType network,
@@ -29,18 +29,18 @@ public record TransactionRules(
         AdmissionRule admission,
         SignatureVerifier verifier,
         RuleSet inForce) {
-    /** The version of spends (protocol.md, Types). */
+    /** The version of non-coinbase transactions (protocol.md, Types). */
     public static final int VERSION = 1;
 
-    /** Bytes of a transaction's binary form (protocol.md). */
+    /** Maximum serialized transaction size in bytes (protocol.md). */
     public static final int MAX_BYTES = 1_000_000;
 
-    /** The rules of a network whose masternodes never change. */
+    /** Creates the rules of a closed chain, whose masternodes never change. */
     public TransactionRules(NetworkType network, Hash chainId, SignatureVerifier verifier) {
         this(network, chainId, AdmissionRule.CLOSED, verifier);
     }
 
-    /** The rules that every chain begins with. */
+    /** Creates the rules under rule set 1, with which every chain starts. */
     public TransactionRules(
             NetworkType network,
             Hash chainId,
@@ -49,7 +49,7 @@ public record TransactionRules(
         this(network, chainId, admission, verifier, RuleSet.FIRST);
     }
 
-    /** The same where these rules are in force. No later set refuses what an earlier one takes. */
+    /** Returns a copy under another rule set. A later rule set accepts everything that an earlier one does. */
     public TransactionRules under(RuleSet rules) {
         return new TransactionRules(network, chainId, admission, verifier, rules);
     }
@@ -69,7 +69,7 @@ public record TransactionRules(
         };
     }
 
-    /** What is wrong with a transaction whatever it spends, but for its signatures, which cost most. */
+    /** Runs the stateless checks except for signatures, which cost the most. Returns the first violation, if any. */
     public Optional<Invalid> faultOfForm(Transaction transaction) {
         Optional<Invalid> fault = faultOfParts(transaction);
         fault = fault.isPresent() ? fault : faultOfSize(transaction);
@@ -78,7 +78,7 @@ public record TransactionRules(
         return fault.isPresent() ? fault : faultOfMembership(transaction);
     }
 
-    /** Whether every owner signed. It needs no state, so any thread may check it ahead. */
+    /** Verifies all signatures, and returns the violation, if any. It is stateless, so any thread may run it early. */
     public Optional<Invalid> faultOfSignatures(Transaction transaction) {
         return membership().areSigned(transaction, chainId, verifier)
                         && haveOwnersSigned(transaction)
@@ -102,9 +102,7 @@ public record TransactionRules(
         return true;
     }
 
-    /**
-     * Checks what depends on the outputs spent: their existence, their owners and the fee. The form has been checked.
-     */
+    /** Checks that the inputs exist, belong to their signers and cover the fee. Call {@link #faultOfForm} first. */
     public TransactionVerdict checkInputs(Transaction transaction, UtxoSource unspent) {
         TransactionVerdict verdict = checkFunds(transaction, unspent);
         if (verdict instanceof Valid(List<Utxo> spent, _)) {
@@ -115,7 +113,7 @@ public record TransactionRules(
         return verdict;
     }
 
-    /** {@link #checkInputs} for a transaction that has passed it before: an outpoint never has another owner. */
+    /** Repeats {@link #checkInputs} without the ownership check: the owner of an outpoint never changes. */
     TransactionVerdict checkFunds(Transaction transaction, UtxoSource unspent) {
         List<Utxo> spent = new ArrayList<>();
         for (OutPoint outpoint : transaction.spends()) {
@@ -131,7 +129,7 @@ public record TransactionRules(
         return fault.isPresent() ? fault.get() : new Valid(spent, feeOf(transaction, spent));
     }
 
-    /** Whether it spends a known output of another key. Unlike {@link #checkInputs}, it passes over unknown outputs. */
+    /** Whether it spends a known output of another key. Unlike {@link #checkInputs}, it skips unknown outputs. */
     public boolean spendsForeign(Transaction transaction, UtxoSource unspent) {
         return transaction.inputs().stream()
                 .anyMatch(input ->
@@ -227,7 +225,7 @@ public record TransactionRules(
             }
         }
         long fee = in.getAsLong() - out.getAsLong();
-        // Addresses gain no more than the outputs hold, so most fees are enough without that sum.
+        // Gains never exceed the output total, so most fees pass without computing them.
         boolean needsGains = inForce.chargesGains() && fee < Fees.leastByRate(out.getAsLong());
         return faultOfFee(fee, needsGains ? Fees.gains(transaction, spent) : out.getAsLong());
     }

@@ -2,12 +2,12 @@ package io.timecoin.node.chain;
 
 import java.util.List;
 
-/** What the rules say of a transaction. */
+/** The result of validating a transaction. */
 public sealed interface TransactionVerdict {
     /**
-     * The transaction keeps every rule.
+     * The transaction is valid.
      *
-     * @param spent the outputs that it spends, in the order of its inputs
+     * @param spent the outputs that it spends, in input order
      * @param fee units of 10^-8 TIME
      */
     record Valid(List<Utxo> spent, long fee) implements TransactionVerdict {
@@ -19,33 +19,33 @@ public sealed interface TransactionVerdict {
     /**
      * The transaction breaks a rule.
      *
-     * @param sentence for people: what was found and what was expected
+     * @param sentence a human-readable message with the expected and the actual value
      */
     record Invalid(Violation code, String sentence) implements TransactionVerdict {}
 
-    /** The rules (protocol.md, Transactions), in the order in which they are checked: what costs least comes first. */
+    /** The rule violations (protocol.md, Transactions), in the order in which they are checked, cheapest first. */
     enum Violation {
         WRONG_VERSION,
         NO_INPUTS,
         NO_OUTPUTS,
         TOO_LARGE,
-        /** An input stands twice; the reference counts it twice. */
+        /** An input appears twice; the reference node counts its value twice. */
         REPEATED_INPUT,
-        /** A script is no public key and signature. */
+        /** An input script is not a public key and a signature. */
         UNSIGNED,
-        /** An output goes to a text that is no address of this network: it could never be spent. */
+        /** An output's script is not an address of this network, so it could never be spent. */
         UNKNOWN_RECEIVER,
-        /** A masternode cannot join or leave like this. */
+        /** A masternode registration or deregistration is invalid. */
         BAD_MEMBERSHIP,
         /** An input does not exist or is spent. */
         UNKNOWN_INPUT,
-        /** A sum does not fit into 63 bits; the reference lets it wrap. */
+        /** A sum does not fit in 63 bits; the reference node lets it overflow. */
         SUM_TOO_LARGE,
         DUST_OUTPUT,
         /** Below {@link Fees#MINIMUM}, or the outputs exceed the inputs. */
         FEE_BELOW_MINIMUM,
         FEE_BELOW_RATE,
-        /** The key of an input is not the one that its output was sent to. */
+        /** An input's key does not own the output that it spends. */
         NOT_THE_OWNER,
         BAD_SIGNATURE
     }

@@ -3,10 +3,10 @@ package io.timecoin.node.chain;
 import io.timecoin.node.crypto.Bytes;
 
 /**
- * An output that a transaction spends, with the proof that its owner agrees (protocol.md, Types).
+ * A transaction input: the spent outpoint and its owner's signature (protocol.md, Types).
  *
  * @param scriptSig a {@link SpendProof}
- * @param sequence unsigned 32 bits, without meaning
+ * @param sequence unsigned 32 bits, not interpreted
  */
 public record TxInput(OutPoint previousOutput, Bytes scriptSig, int sequence) {
     TxInput withScript(Bytes script) {

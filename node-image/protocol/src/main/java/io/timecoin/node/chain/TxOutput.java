@@ -3,12 +3,12 @@ package io.timecoin.node.chain;
 import io.timecoin.node.crypto.Bytes;
 
 /**
- * An amount for a receiver (protocol.md, Types).
+ * A transaction output (protocol.md, Types).
  *
  * @param value units of 10^-8 TIME, unsigned 64 bits
- * @param scriptPubkey the receiver's address as UTF-8 text
+ * @param scriptPubkey the recipient's address as UTF-8 text
  */
 public record TxOutput(long value, Bytes scriptPubkey) {
-    /** Units of a value in one TIME. */
+    /** Number of base units in one TIME. */
     public static final long UNITS_PER_TIME = 100_000_000;
 }

@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An output that may be spent (protocol.md, Types).
+ * An unspent transaction output (protocol.md, Types).
  *
  * @param value units of 10^-8 TIME, unsigned 64 bits
  * @param address the script as text, with invalid UTF-8 replaced
  */
 public record Utxo(OutPoint outpoint, long value, Bytes scriptPubkey, String address) {
-    /** The entry that a transaction's output makes. */
+    /** Returns the UTXO for a transaction output. */
     public static Utxo of(OutPoint outpoint, TxOutput output) {
         return new Utxo(
                 outpoint, output.value(), output.scriptPubkey(), output.scriptPubkey().toUtf8());
     }
 
-    /** The entries of a transaction's outputs, in their order. A commitment makes none: nobody could ever spend it. */
+    /** Returns the UTXOs that a transaction creates, in order. A coinbase commitment is unspendable and is skipped. */
     public static List<Utxo> createdBy(Transaction transaction) {
         Hash txid = transaction.txid();
         List<TxOutput> outputs = transaction.outputs();

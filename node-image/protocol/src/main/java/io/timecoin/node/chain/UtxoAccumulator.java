@@ -11,12 +11,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A digest of the set of unspent outputs that follows each change without sorting, in any order
- * (consensus.md, Blocks).
+ * An incremental, order-independent hash of the UTXO set (consensus.md, Blocks).
  *
- * <p>LtHash (Bellare and Micciancio's homomorphic hash over a lattice; parameters of ePrint 2019/227):
- * each output is expanded to 1,024 lanes of 16 bits, and the accumulator is their sum, lane by lane,
- * modulo 2^16. The expansion is the {@link KeyStream} under the hash of the output. Immutable.
+ * <p>It uses LtHash (Bellare and Micciancio's lattice-based homomorphic hash, with the parameters of ePrint 2019/227):
+ * each output is expanded to 1,024 lanes of 16 bits, and the accumulator is their lane-wise sum modulo 2^16. The
+ * expansion is the {@link KeyStream} keyed with the output's hash. Immutable.
  */
 public final class UtxoAccumulator {
     private static final int LANES = 1_024;
@@ -24,7 +23,7 @@ public final class UtxoAccumulator {
     /** Length of the accumulator in bytes. */
     public static final int BYTES = LANES * Short.BYTES;
 
-    /** Keeps these hashes apart from all others. */
+    /** Domain separation tag. */
     private static final Bytes DOMAIN = Bytes.utf8("TIMECOIN_UTXO:");
 
     /** The highest bit of each of the four lanes of a word. */
@@ -36,24 +35,24 @@ public final class UtxoAccumulator {
     private static final PerThread<KeyStream> EXPANSION =
             new PerThread<>(() -> new KeyStream(BYTES));
 
-    /** Four lanes each. */
+    /** Each word packs four lanes. */
     private final long[] words;
 
     private UtxoAccumulator(long[] words) {
         this.words = words;
     }
 
-    /** With one output more; the caller knows that it was not there. */
+    /** Returns the accumulator with an output added. The output must not be in the set. */
     public UtxoAccumulator add(Utxo utxo) {
         return apply(List.of(new UtxoChange.Created(utxo)));
     }
 
-    /** With one output less; the caller knows that it was there. */
+    /** Returns the accumulator with an output removed. The output must be in the set. */
     public UtxoAccumulator remove(Utxo utxo) {
         return apply(List.of(new UtxoChange.Spent(utxo)));
     }
 
-    /** After all changes of a block. */
+    /** Returns the accumulator after these changes. */
     public UtxoAccumulator apply(List<UtxoChange> changes) {
         long[] sum = words.clone();
         KeyStream expansion = EXPANSION.get();
@@ -67,14 +66,14 @@ public final class UtxoAccumulator {
         return new UtxoAccumulator(sum);
     }
 
-    /** Of both sets together, which have no output in common. */
+    /** Returns the accumulator of the union of two disjoint sets. */
     public UtxoAccumulator plus(UtxoAccumulator other) {
         long[] sum = words.clone();
         add(sum, other.words);
         return new UtxoAccumulator(sum);
     }
 
-    /** Top bits are added without their carry, so that no lane runs over into the next. */
+    /** Adds lane-wise. Top bits are added without carry, so that no lane overflows into the next. */
     private static void add(long[] sum, long[] element) {
         for (int i = 0; i < sum.length; i++) {
             long a = sum[i];
@@ -83,7 +82,7 @@ public final class UtxoAccumulator {
         }
     }
 
-    /** Top bits are set before and put right after, so that no lane borrows from the next. */
+    /** Subtracts lane-wise. Top bits are set first and corrected afterwards, so that no lane borrows from the next. */
     private static void subtract(long[] sum, long[] element) {
         for (int i = 0; i < sum.length; i++) {
             long a = sum[i];
@@ -92,12 +91,12 @@ public final class UtxoAccumulator {
         }
     }
 
-    /** What precommits sign: SHA-256 of the {@link #BYTES} bytes. */
+    /** Returns the digest that precommits sign: the SHA-256 of the {@link #BYTES} serialized bytes. */
     public Hash digest() {
         return Sha256.hash(toBytes());
     }
 
-    /** The lanes one after the other, little-endian. */
+    /** Serializes the lanes in order, little-endian. */
     public Bytes toBytes() {
         ByteBuffer image = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
         image.asLongBuffer().put(words);
@@ -105,9 +104,9 @@ public final class UtxoAccumulator {
     }
 
     /**
-     * Reads what {@link #toBytes} wrote.
+     * Deserializes the output of {@link #toBytes}.
      *
-     * @throws IllegalArgumentException for another number of bytes
+     * @throws IllegalArgumentException if the length is wrong
      */
     public static UtxoAccumulator fromBytes(Bytes image) {
         if (image.length() != BYTES) {

@@ -1,8 +1,8 @@
 package io.timecoin.node.chain;
 
-/** What a block does to the set of unspent outputs, in the order of its transactions. */
+/** One change to the UTXO set: an output is created or spent. */
 public sealed interface UtxoChange {
-    /** The output that appears or goes. */
+    /** The output that is created or spent. */
     Utxo utxo();
 
     record Created(Utxo utxo) implements UtxoChange {}

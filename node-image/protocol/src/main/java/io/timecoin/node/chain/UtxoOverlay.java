@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A set of unspent outputs with changes that the set below does not know yet. What was found below is remembered, for it is
- * asked for several times; so the set below must change only as this one has.
+ * A UTXO view that layers pending changes over a base set. Lookups in the base set are cached, so it must receive only
+ * changes that were also applied to this overlay.
  */
 public final class UtxoOverlay implements UtxoSource {
-    /** Outputs that are remembered beyond {@link #clear}, some 5 MB: a block asks again for what its payments spend. */
+    /** Cached outputs that survive {@link #clear}, about 5 MB: block validation looks up its payments' inputs again. */
     private static final int MOST_FOUND = 16_384;
 
     private final UtxoSource below;
@@ -19,7 +19,7 @@ public final class UtxoOverlay implements UtxoSource {
     private Map<OutPoint, Optional<Utxo>> changed = new LinkedHashMap<>();
     private Map<OutPoint, Optional<Utxo>> found = new LinkedHashMap<>();
 
-    /** Without changes. */
+    /** Creates an overlay without changes. */
     public UtxoOverlay(UtxoSource below) {
         this.below = below;
         this.findBelow = below::find;
@@ -33,7 +33,7 @@ public final class UtxoOverlay implements UtxoSource {
         return found.computeIfAbsent(outpoint, findBelow);
     }
 
-    /** Finds these outputs at once, so that none of them has to be looked for later. */
+    /** Prefetches these outputs in one batch. */
     public void findAhead(List<OutPoint> outpoints) {
         List<OutPoint> unknown =
                 outpoints.stream()
@@ -64,9 +64,9 @@ public final class UtxoOverlay implements UtxoSource {
         }
     }
 
-    /** Forgets the changes: the set below has them by now. */
+    /** Discards the pending changes. Call it once the base set contains them. */
     public void clear() {
-        // To clear a map takes as long as it ever was large.
+        // Map.clear() takes time proportional to the map's peak size.
         if (!changed.isEmpty()) {
             changed = new LinkedHashMap<>();
         }

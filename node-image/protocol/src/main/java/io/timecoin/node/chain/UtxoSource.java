@@ -3,13 +3,13 @@ package io.timecoin.node.chain;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds outputs that may be spent. */
+/** Looks up unspent outputs. */
 @FunctionalInterface
 public interface UtxoSource {
-    /** The output, or nothing where it does not exist or is spent. */
+    /** Returns the output, or empty if it does not exist or is spent. */
     Optional<Utxo> find(OutPoint outpoint);
 
-    /** Those of the outputs that {@link #find} finds; a source on a disk reads many at once faster. */
+    /** Returns those of the outputs that are unspent. A disk-backed source can override this with a batch read. */
     default List<Utxo> findAll(List<OutPoint> outpoints) {
         return outpoints.stream().flatMap(outpoint -> find(outpoint).stream()).toList();
     }

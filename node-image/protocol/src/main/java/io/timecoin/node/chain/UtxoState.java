@@ -3,10 +3,9 @@ package io.timecoin.node.chain;
 import io.timecoin.node.crypto.Hash;
 
 /**
- * Where an output stands between creation and the block that spends it (protocol.md, Types).
+ * The state of an output between its creation and the block that spends it (protocol.md, Types).
  *
- * <p>The simple name of each record is its name on the wire. Times are seconds since 1970; counts
- * are unsigned 32 bits.
+ * <p>The simple name of each record is its name on the wire. Times are seconds since 1970; counts are unsigned 32 bits.
  */
 public sealed interface UtxoState {
     record Unspent() implements UtxoState {}
@@ -18,7 +17,7 @@ public sealed interface UtxoState {
     record SpentFinalized(Hash txid, long finalizedAt, int votes) implements UtxoState {}
 
     /**
-     * Spent by a transaction that stands in a block.
+     * Spent by a transaction that is in a block.
      *
      * @param blockHeight unsigned 64 bits
      */

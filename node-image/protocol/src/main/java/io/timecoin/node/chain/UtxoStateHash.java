@@ -7,11 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The hash of all unspent outputs in protocol v1 (protocol.md, Blocks). It takes each of them, so it is computed only
- * when somebody asks; certificates sign the {@link UtxoAccumulator}.
+ * Computes the UTXO set hash of protocol v1 (protocol.md, Blocks). It reads every output, so it runs only on request;
+ * certificates sign the {@link UtxoAccumulator} instead.
  */
 public final class UtxoStateHash {
-    /** By the decimal text of the index: 10 comes before 9. */
+    /** Orders outputs by their index as a decimal string: 10 comes before 9. */
     private static final Comparator<Utxo> TEXT_ORDER =
             Comparator.comparing(utxo -> Integer.toUnsignedString(utxo.outpoint().vout()));
 
@@ -20,7 +20,7 @@ public final class UtxoStateHash {
     /** Outputs of one transaction, which may come in any order. */
     private final List<Utxo> siblings = new ArrayList<>();
 
-    /** Takes the next output; they come in the order of the ids of their transactions. */
+    /** Adds the next output. Outputs must arrive sorted by transaction ID. */
     public void add(Utxo utxo) {
         if (!siblings.isEmpty()
                 && !siblings.getFirst().outpoint().txid().equals(utxo.outpoint().txid())) {
@@ -29,7 +29,7 @@ public final class UtxoStateHash {
         siblings.add(utxo);
     }
 
-    /** The hash of what was added; nothing may be added afterwards. */
+    /** Returns the hash. Nothing may be added afterwards. */
     public Hash end() {
         digestSiblings();
         return digest.end();

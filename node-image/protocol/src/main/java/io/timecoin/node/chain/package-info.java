@@ -1,4 +1,4 @@
-/** Blocks, transactions, the UTXO set, rewards, genesis and the rules that make a block valid. */
+/** Defines blocks, transactions, the UTXO set, rewards and the genesis, and their validation rules. */
 @NullMarked
 package io.timecoin.node.chain;
 

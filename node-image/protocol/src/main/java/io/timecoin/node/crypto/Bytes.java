@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An immutable sequence of bytes with value equality, ordered as unsigned bytes from the left.
+ * An immutable byte sequence with value equality and unsigned lexicographic order.
  *
- * <p>Records hold this instead of arrays, which compare by identity and can be changed by anyone.
+ * <p>Records hold this instead of arrays, which are mutable and compare by identity.
  */
 public final class Bytes implements Comparable<Bytes> {
     private static final HexFormat HEX = HexFormat.of();
@@ -18,7 +18,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     private final byte[] content;
 
-    /** The first four bytes, with zeros after fewer: keys and hashes differ there, so most comparisons read no more. */
+    /** The first four bytes, zero-padded. Keys and hashes usually differ here, so most comparisons stop early. */
     private final int head;
 
     private Bytes(byte[] content) {
@@ -42,19 +42,19 @@ public final class Bytes implements Comparable<Bytes> {
         return new Bytes(Arrays.copyOf(bytes, length));
     }
 
-    /** Copies what a buffer has left. */
+    /** Copies and consumes the remaining bytes of a buffer. */
     public static Bytes of(ByteBuffer rest) {
         byte[] bytes = new byte[rest.remaining()];
         rest.get(bytes);
         return new Bytes(bytes);
     }
 
-    /** Takes bytes that nobody else has. */
+    /** Wraps an array without copying. The caller must not keep a reference to it. */
     static Bytes owning(byte[] bytes) {
         return new Bytes(bytes);
     }
 
-    /** The UTF-8 form of a text. */
+    /** Encodes a string as UTF-8. */
     public static Bytes utf8(String text) {
         return new Bytes(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -81,14 +81,14 @@ public final class Bytes implements Comparable<Bytes> {
         return head;
     }
 
-    /** These bytes and those of the other after them. */
+    /** Returns these bytes followed by {@code other}. */
     public Bytes concat(Bytes other) {
         byte[] joined = Arrays.copyOf(content, content.length + other.content.length);
         System.arraycopy(other.content, 0, joined, content.length, other.content.length);
         return new Bytes(joined);
     }
 
-    /** The bytes from one index to before another. */
+    /** Returns the bytes from {@code from}, inclusive, to {@code to}, exclusive. */
     public Bytes slice(int from, int to) {
         return new Bytes(Arrays.copyOfRange(content, from, to));
     }
@@ -109,17 +109,17 @@ public final class Bytes implements Comparable<Bytes> {
         return content.clone();
     }
 
-    /** Puts these bytes where the buffer stands, which has room for them. */
+    /** Writes these bytes at the buffer's position. The buffer must have enough space. */
     public void addTo(ByteBuffer buffer) {
         buffer.put(content);
     }
 
-    /** Copies these bytes into an array, which has room for them from the index on. */
+    /** Copies these bytes into an array at an index. The array must have enough space. */
     public void copyTo(byte[] target, int index) {
         System.arraycopy(content, 0, target, index, content.length);
     }
 
-    /** Hands these bytes to a digest, without a copy. */
+    /** Updates a digest with these bytes, without copying. */
     void addTo(MessageDigest digest) {
         digest.update(content);
     }
@@ -129,7 +129,7 @@ public final class Bytes implements Comparable<Bytes> {
         return HEX.formatHex(content);
     }
 
-    /** The text of which these bytes are the UTF-8 form; invalid parts become U+FFFD. */
+    /** Decodes the bytes as UTF-8; invalid sequences become U+FFFD. */
     public String toUtf8() {
         return new String(content, StandardCharsets.UTF_8);
     }

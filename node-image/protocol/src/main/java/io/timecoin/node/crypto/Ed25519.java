@@ -11,38 +11,37 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Ed25519 (RFC 8032, pure): Amazon Corretto Crypto Provider alone signs and verifies. Safe for use by several
- * threads.
+ * Signs and verifies pure Ed25519 (RFC 8032), always with the Amazon Corretto Crypto Provider. Thread-safe.
  *
- * <p>Libraries, and builds of one library for different machines, disagree on signatures at the edges,
- * and a chain must not: {@link SignatureForm} has the rule.
+ * <p>Libraries, and even builds of one library for different platforms, disagree on edge-case signatures. Consensus
+ * must not, so {@link SignatureForm} defines the rule.
  *
- * <p>The provider is not registered with the platform; keys reach it in their standard encodings.
+ * <p>The provider is not registered with the JCA; keys are passed to it in their standard encodings.
  */
 public final class Ed25519 implements SignatureVerifier {
-    /** Length in bytes of the secret that a key pair is made of. */
+    /** Length in bytes of the secret seed of a key pair. */
     public static final int SEED_LENGTH = 32;
 
     private static final String SIGNATURE_ALGORITHM = "Ed25519";
 
     private static final String KEY_ALGORITHM = "EdDSA";
 
-    /** Keys that stay read in each thread: those of the largest set of voters, and of frequent payers. */
+    /** Parsed keys cached per thread: enough for the largest voter set and for frequent payers. */
     static final int KEPT_KEYS = 256;
 
-    /** What stands before the key in X.509. */
+    /** The X.509 bytes that precede the raw key. */
     private static final Bytes X509_PREFIX = Bytes.fromHex("302a300506032b6570032100");
 
     private final AmazonCorrettoCryptoProvider provider;
 
-    /** Verifiers by the key that they have read, the one that was used last at the end. */
+    /** LRU cache of initialized verifiers by key, most recently used last. */
     private final PerThread<SequencedMap<PublicKey, java.security.Signature>> verifiers =
             new PerThread<>(LinkedHashMap::new);
 
     /**
-     * Loads the provider and tries it once, so that later a failure can only mean a bad signature.
+     * Loads the provider and runs a self-test, so that a later failure can only mean a bad signature.
      *
-     * @throws IllegalStateException if the provider does not work here
+     * @throws IllegalStateException if the provider does not work on this platform
      */
     public Ed25519() {
         provider = new AmazonCorrettoCryptoProvider();
@@ -59,7 +58,7 @@ public final class Ed25519 implements SignatureVerifier {
         }
     }
 
-    /** Checks the form, then the equation without cofactor, as the reference does. */
+    /** Checks for canonical encoding, then the cofactorless equation, as the reference node does. */
     @Override
     public boolean verify(PublicKey key, Bytes message, Signature signature) {
         if (!SignatureForm.isCanonical(key, signature)) {
@@ -67,7 +66,7 @@ public final class Ed25519 implements SignatureVerifier {
         }
         SequencedMap<PublicKey, java.security.Signature> kept = verifiers.get();
         try {
-            // A verifier that throws is in an unknown state, and is not put back.
+            // A verifier that throws is in an unknown state, so it is not returned to the cache.
             java.security.Signature verifier = kept.remove(key);
             if (verifier == null) {
                 verifier =
@@ -84,9 +83,9 @@ public final class Ed25519 implements SignatureVerifier {
     }
 
     /**
-     * The signer of a key pair.
+     * Returns the signer for a seed.
      *
-     * @param seed {@link #SEED_LENGTH} secret bytes; fresh random ones make a new key pair
+     * @param seed {@link #SEED_LENGTH} secret bytes; use random ones for a new key pair
      */
     public Signer signer(Bytes seed) {
         if (seed.length() != SEED_LENGTH) {
@@ -96,7 +95,7 @@ public final class Ed25519 implements SignatureVerifier {
         return new SeedSigner(publicKey(seed), new EncodedPrivateKey(seed));
     }
 
-    /** Java gives the public key of a secret only where it makes both: out of randomness, which is the seed here. */
+    /** Java derives a public key only while generating a pair, so the seed is passed in as the random source. */
     static PublicKey publicKey(Bytes seed) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(SIGNATURE_ALGORITHM, "SunEC");
@@ -119,7 +118,7 @@ public final class Ed25519 implements SignatureVerifier {
     private final class SeedSigner implements Signer {
         private final PublicKey publicKey;
 
-        /** Kept, for the provider takes as long to read a key as to sign. */
+        /** Reused, because the provider takes as long to parse a key as to sign. */
         private final java.security.Signature signer;
 
         private SeedSigner(PublicKey publicKey, PrivateKey privateKey) {
@@ -163,7 +162,7 @@ public final class Ed25519 implements SignatureVerifier {
         }
     }
 
-    /** A key as the provider takes it from anyone: by its encoding. */
+    /** A key that the provider imports from its standard encoding. */
     private interface EncodedKey extends Key {
         @Override
         default String getAlgorithm() {
@@ -194,7 +193,7 @@ public final class Ed25519 implements SignatureVerifier {
             return PrivateKeyEncoding.toPkcs8(seed).toArray();
         }
 
-        /** Without the secret. */
+        /** Omits the secret. */
         @Override
         public String toString() {
             return "EncodedPrivateKey";

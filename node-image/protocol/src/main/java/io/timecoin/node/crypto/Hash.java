@@ -24,13 +24,13 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
         return bytes.toHex();
     }
 
-    /** Any part of a digest is as good a hash code as there can be. */
+    /** A digest is uniformly distributed, so its first bytes are a good hash code. */
     @Override
     public int hashCode() {
         return bytes.head();
     }
 
-    /** As generated, which takes several times as long under the node's compiler. */
+    /** Equivalent to the generated method, which is several times slower under the node's JIT compiler. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Hash that && bytes.equals(that.bytes);

@@ -10,11 +10,11 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Stretches hashes to many bytes that nobody can tell from random ones: the key stream of AES-256 in counter mode, with the
- * hash as the key and the number 2 as the first counter. For use by one thread.
+ * Expands a hash into pseudorandom bytes: the AES-256-CTR key stream, with the hash as the key and an initial counter
+ * of 2. Not thread-safe.
  *
- * <p>AES-GCM with a nonce of zeros has this very stream, and it is asked for that: the native crypto provider has no counter
- * mode alone.
+ * <p>The implementation uses AES-GCM with a zero nonce, which yields the same stream, because the native crypto
+ * provider has no plain CTR mode.
  */
 public final class KeyStream {
     private static final GCMParameterSpec ZERO_NONCE = new GCMParameterSpec(128, new byte[12]);
@@ -23,10 +23,10 @@ public final class KeyStream {
     private final Cipher cipher;
     private final byte[] zeros;
 
-    /** What {@link #key} gave, and a tag that is not needed. */
+    /** The ciphertext for {@link #key}, followed by the unused GCM tag. */
     private final byte[] encrypted;
 
-    /** The part of it that is the stream. */
+    /** A view of the ciphertext without the tag. */
     private final LongBuffer words;
 
     private final long[] stream;
@@ -46,9 +46,9 @@ public final class KeyStream {
         }
     }
 
-    /** The stream of a key, always the same: eight bytes in each word, little-endian. The next call overwrites it. */
+    /** Returns the stream for a key as little-endian 64-bit words. The next call overwrites the array. */
     public long[] of(Hash next) {
-        // A cipher refuses to encrypt twice in a row with one key and nonce.
+        // GCM refuses to encrypt twice in a row with the same key and nonce.
         if (key.isEmpty() || !key.get().equals(next)) {
             encryptZeros(next);
             key = Optional.of(next);

@@ -1,6 +1,6 @@
 package io.timecoin.node.crypto;
 
-/** The identity of a node: SHA-256 of its public key. The lower one of a pair dials. */
+/** A node's identity: the SHA-256 of its public key. Of two peers, the one with the lower ID dials. */
 public record NodeId(Bytes bytes) implements Comparable<NodeId> {
     /** Length in bytes. */
     public static final int LENGTH = 32;
@@ -12,7 +12,7 @@ public record NodeId(Bytes bytes) implements Comparable<NodeId> {
         }
     }
 
-    /** The identity that belongs to a key. */
+    /** Returns the node ID of a public key. */
     public static NodeId of(PublicKey key) {
         return new NodeId(Sha256.hash(key.bytes()).bytes());
     }

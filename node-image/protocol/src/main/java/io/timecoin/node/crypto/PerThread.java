@@ -2,10 +2,7 @@ package io.timecoin.node.crypto;
 
 import java.util.function.Supplier;
 
-/**
- * An object of a library that costs more to make than to use, and is not safe to share: one for each thread
- * that asks.
- */
+/** Holds one instance per thread of an object that is expensive to create and not thread-safe. */
 public final class PerThread<T> {
     private final ThreadLocal<T> own;
 
@@ -14,7 +11,7 @@ public final class PerThread<T> {
         this.own = ThreadLocal.withInitial(make);
     }
 
-    /** The calling thread's own. */
+    /** Returns the calling thread's instance. */
     public T get() {
         return own.get();
     }

@@ -4,11 +4,11 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
- * The binary forms of an Ed25519 private key. A public key that stands beside the secret must belong to it: so a damaged
- * file is found. That is why PKCS#8 is read here, for Java passes over the public key in it.
+ * Encodes and decodes Ed25519 private keys. An embedded public key must match the secret, which detects a corrupt file.
+ * PKCS#8 is parsed here because Java ignores the embedded public key.
  */
 final class PrivateKeyEncoding {
-    /** PKCS#8 of an Ed25519 key is this and the 32 bytes of the key (RFC 8410, section 7). */
+    /** The PKCS#8 bytes that precede the 32-byte Ed25519 key (RFC 8410, section 7). */
     private static final Bytes PKCS8_PREFIX = Bytes.fromHex("302e020100300506032b657004220420");
 
     /** 1.3.101.112 (RFC 8410, section 3). */
@@ -18,7 +18,7 @@ final class PrivateKeyEncoding {
     private static final int OCTET_STRING = 0x04;
     private static final int SEQUENCE = 0x30;
 
-    /** The public key in version 2 of PKCS#8 (RFC 5958); some programs wrap it once more. */
+    /** The tag of the public key in PKCS#8 version 2 (RFC 5958); some programs wrap it once more. */
     private static final int PUBLIC_KEY = 0x81;
 
     private static final int WRAPPED_PUBLIC_KEY = 0xa1;
@@ -55,7 +55,7 @@ final class PrivateKeyEncoding {
         }
     }
 
-    /** The content of the next element of DER. */
+    /** Reads the content of the next DER element. */
     private static ByteBuffer element(ByteBuffer from, int tag) {
         if (Byte.toUnsignedInt(from.get()) != tag) {
             throw otherKind();
@@ -71,7 +71,7 @@ final class PrivateKeyEncoding {
         return next(from, length);
     }
 
-    /** The format of OpenSSH, protocol.md.key: parts with their lengths, the public key first. */
+    /** Parses the OpenSSH key format (PROTOCOL.key): length-prefixed fields, with the public key first. */
     static Bytes ofOpenSsh(Bytes encoding) {
         if (!encoding.startsWith(OPENSSH_MAGIC)) {
             throw otherKind();
@@ -112,7 +112,7 @@ final class PrivateKeyEncoding {
         return part;
     }
 
-    /** The seed, if the public key is its own. */
+    /** Returns the seed after checking that the public key matches it. */
     static Bytes matching(Bytes seed, Bytes publicKey) {
         if (!Ed25519.publicKey(complete(seed)).bytes().equals(publicKey)) {
             throw new IllegalArgumentException(

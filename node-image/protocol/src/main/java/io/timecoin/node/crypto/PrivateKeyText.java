@@ -8,17 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An Ed25519 private key as people keep it: PKCS#8 in PEM (RFC 8410), an OpenSSH key, or its bytes in hex. Text around the
- * key does not matter.
+ * Parses and formats Ed25519 private key files. It reads PKCS#8 in PEM (RFC 8410), OpenSSH keys and raw hex, and
+ * ignores text around a PEM block.
  */
 public final class PrivateKeyText {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
-    /** White space of any script, and line ends as JSON and shells write them. */
+    /** Unicode whitespace, and escaped line breaks as JSON and shells write them. */
     private static final Pattern BLANK = Pattern.compile("[\\s\\p{Z}\\uFEFF]|\\\\[nr]");
 
-    /** The secret, alone or with the public key after it. */
+    /** The secret, optionally followed by the public key. */
     private static final Pattern HEX = Pattern.compile("(?:0x)?((?:[0-9a-fA-F]{64}){1,2})");
 
     private static final Pattern OPENSSH_PUBLIC =
@@ -27,11 +27,11 @@ public final class PrivateKeyText {
     private PrivateKeyText() {}
 
     /**
-     * Reads a key.
+     * Parses a private key.
      *
      * @return its {@link Ed25519#SEED_LENGTH} secret bytes
-     * @throws IllegalArgumentException if there is no such key or more than one, or the public key beside it is another's;
-     *     the message says what to do, and nothing of a secret
+     * @throws IllegalArgumentException unless there is exactly one valid key, or if an embedded public key does not
+     *     match; the message says what to do and contains no secret
      */
     public static Bytes parse(String text) {
         List<MatchResult> blocks = BLOCK.matcher(text).results().toList();
@@ -54,7 +54,7 @@ public final class PrivateKeyText {
         return ofHex(BLANK.matcher(text).replaceAll(""));
     }
 
-    /** The key in PEM, as {@code openssl genpkey -algorithm ed25519} writes it. */
+    /** Formats the key as PEM, as {@code openssl genpkey -algorithm ed25519} does. */
     public static String format(Bytes seed) {
         byte[] pkcs8 = PrivateKeyEncoding.toPkcs8(seed).toArray();
         return "-----BEGIN PRIVATE KEY-----\n"

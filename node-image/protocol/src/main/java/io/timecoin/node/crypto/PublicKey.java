@@ -21,7 +21,7 @@ public record PublicKey(Bytes bytes) implements Comparable<PublicKey> {
         return bytes.toHex();
     }
 
-    /** As generated, which takes several times as long under the node's compiler. */
+    /** Equivalent to the generated method, which is several times slower under the node's JIT compiler. */
     @Override
     public boolean equals(Object other) {
         return other instanceof PublicKey that && bytes.equals(that.bytes);

@@ -4,17 +4,17 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * Checks of public keys before use, which are points of the curve −x² + y² = 1 + d·x²·y² modulo p = 2^255 − 19 (RFC 8032,
- * section 5.1). Java and the provider do not tell whether a key is a point, and of which order, and their versions differ
- * on encodings that are not canonical: what a chain accepts cannot depend on that.
+ * Validates public keys, which are points of the curve −x² + y² = 1 + d·x²·y² modulo p = 2^255 − 19 (RFC 8032, section
+ * 5.1). Java and the provider do not report whether a key is on the curve or what its order is, and their versions
+ * differ on non-canonical encodings. Consensus must not depend on that.
  */
 public final class PublicKeys {
-    /** What is wrong with a key, if anything. */
+    /** The result of validating a key. */
     public enum Fault {
-        /** The 32 bytes are a second form of some point. */
+        /** The bytes are a non-canonical encoding of a point. */
         NOT_CANONICAL,
         NOT_ON_CURVE,
-        /** Anyone can sign for such a point. */
+        /** The point has small order, so anyone can forge its signatures. */
         SMALL_ORDER,
         NONE
     }
@@ -40,7 +40,7 @@ public final class PublicKeys {
 
     private PublicKeys() {}
 
-    /** Checks a key that is to be trusted as somebody's identity: strictly. */
+    /** Strictly validates a key that is to serve as an identity. */
     public static Fault check(PublicKey key) {
         BigInteger y = encodedY(key.bytes());
         if (y.compareTo(P) >= 0) {
@@ -53,17 +53,17 @@ public final class PublicKeys {
     }
 
     /**
-     * Whether the reference's parser takes these bytes for a key: any form of any point of the curve,
-     * those of small order too (protocol.md, JSON).
+     * Whether the reference node's parser accepts these bytes as a key: any encoding of any curve point, including
+     * those of small order (protocol.md, JSON).
      */
     public static boolean isCurvePoint(PublicKey key) {
         return hasPointAt(encodedY(key.bytes()).mod(P));
     }
 
-    /** Whether these bytes are the one form of a point that a signature may hold: y below p, and no sign where x is zero. */
+    /** Whether a point's encoding is canonical: y is below p, and the sign bit is clear if x is zero. */
     static boolean isCanonicalPoint(Bytes point) {
         int top = point.get(point.length() - 1) & Byte.MAX_VALUE;
-        // The y of every other form is 1, p − 1 or more.
+        // Every non-canonical encoding has y = 1 or y ≥ p − 1.
         if (top != 0 && top != Byte.MAX_VALUE) {
             return true;
         }
@@ -77,22 +77,22 @@ public final class PublicKeys {
     private static boolean hasPointAt(BigInteger y) {
         BigInteger ySquared = y.multiply(y);
         BigInteger numerator = ySquared.subtract(BigInteger.ONE);
-        // never zero, because −1/d is no square
+        // Never zero, because −1/d is not a square.
         BigInteger denominator = D.multiply(ySquared).add(BigInteger.ONE);
-        // x² = u/v has a root where u·v has one: Euler's criterion
+        // x² = u/v has a root if u·v has one (Euler's criterion).
         BigInteger product = numerator.multiply(denominator).mod(P);
         BigInteger exponent = P.subtract(BigInteger.ONE).shiftRight(1);
         return product.signum() == 0 || product.modPow(exponent, P).equals(BigInteger.ONE);
     }
 
-    /** The y of an encoded point, which may be above p: all bits but the highest, the sign of x. */
+    /** Returns the y of an encoded point, which may exceed p: all bits except the highest, which is the sign of x. */
     private static BigInteger encodedY(Bytes point) {
         byte[] bytes = point.toArray();
         bytes[bytes.length - 1] &= Byte.MAX_VALUE;
         return littleEndian(bytes);
     }
 
-    /** The unsigned number that stands in the bytes, little-endian. */
+    /** Decodes an unsigned little-endian number. */
     static BigInteger littleEndian(byte[] bytes) {
         byte[] reversed = new byte[bytes.length];
         for (int i = 0; i < bytes.length; i++) {

@@ -9,7 +9,7 @@ public final class Sha256 {
 
     private Sha256() {}
 
-    /** The digest of the parts, one after the other. */
+    /** Returns the digest of the concatenated parts. */
     public static Hash hash(Bytes... parts) {
         MessageDigest digest = OWN.get();
         for (Bytes part : parts) {
@@ -18,7 +18,7 @@ public final class Sha256 {
         return new Hash(Bytes.owning(digest.digest()));
     }
 
-    /** A digest of parts that come one after the other. */
+    /** An incremental SHA-256 computation. */
     public static final class Running {
         private final MessageDigest digest = find();
 
@@ -27,7 +27,7 @@ public final class Sha256 {
             return this;
         }
 
-        /** The digest of all parts; the next one begins. */
+        /** Returns the digest of all parts added so far, and resets it. */
         public Hash end() {
             return new Hash(Bytes.owning(digest.digest()));
         }

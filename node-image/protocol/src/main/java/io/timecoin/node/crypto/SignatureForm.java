@@ -3,21 +3,21 @@ package io.timecoin.node.crypto;
 import java.math.BigInteger;
 
 /**
- * The rule of the chain for Ed25519 signatures (R, S) under a key A, the same on every machine and for every library
+ * Defines the consensus rule for an Ed25519 signature (R, S) under a key A, independent of platform and library
  * (decision 9):
  *
  * <ul>
  *   <li>A and R are canonical encodings (RFC 8032, section 5.1.3), and S is below L;
- *   <li>R is the encoding of [S]B − [k]A, k = SHA-512(R ‖ A ‖ message) mod L: without cofactor;
- *   <li>points of small order are points like others. Whoever pays to such a key pays to everybody; as a masternode's or a
- *       peer's identity it is refused ({@link PublicKeys#check}).
+ *   <li>R is the encoding of [S]B − [k]A, k = SHA-512(R ‖ A ‖ message) mod L, without the cofactor;
+ *   <li>small-order points are allowed. Anyone can spend coins sent to such a key, and it is rejected as a masternode
+ *       or peer identity ({@link PublicKeys#check}).
  * </ul>
  *
- * <p>The first part stands here, since libraries differ on it. It refuses nothing that an owner of a key signs: nobody
- * knows a secret that belongs to another encoding.
+ * <p>This class checks the first item, on which libraries differ. It rejects no honest signature, because nobody knows
+ * a secret key for a non-canonical encoding.
  */
 final class SignatureForm {
-    /** The order of the base point: scalars count modulo this. */
+    /** The order of the base point, and the modulus of scalars. */
     private static final BigInteger L =
             BigInteger.ONE
                     .shiftLeft(252)
@@ -25,7 +25,7 @@ final class SignatureForm {
 
     private SignatureForm() {}
 
-    /** Whether key and signature have the one form that the chain knows. */
+    /** Whether the key and the signature are canonically encoded. */
     static boolean isCanonical(PublicKey key, Signature signature) {
         Bytes r = signature.bytes().slice(0, PublicKey.LENGTH);
         Bytes s = signature.bytes().slice(PublicKey.LENGTH, Signature.LENGTH);

@@ -1,15 +1,15 @@
 package io.timecoin.node.crypto;
 
-/** Checks signatures. The simulator replaces Ed25519 by a keyed hash through this interface. */
+/** Verifies signatures. The simulator implements it with a keyed hash instead of Ed25519. */
 @FunctionalInterface
 public interface SignatureVerifier {
-    /** Whether the signature was made over exactly this message by the owner of the key; never throws. */
+    /** Whether the signature is valid for this key and message. Never throws. */
     boolean verify(PublicKey key, Bytes message, Signature signature);
 
-    /** Says that {@link #verify} will be asked this soon: who has other threads can let one of them begin. */
+    /** Hints that {@link #verify} will soon be called with these arguments, so that another thread can start on it. */
     default void expect(PublicKey key, Bytes message, Signature signature) {}
 
-    /** Whether a signature of the key proves anything: keys that come from strangers are checked before they count. */
+    /** Whether the key is canonical, on the curve and not of small order. Check untrusted keys before using them. */
     default boolean isTrustworthy(PublicKey key) {
         return PublicKeys.check(key) == PublicKeys.Fault.NONE;
     }

@@ -1,4 +1,4 @@
-/** Hashes, keys and signatures: the one door to the crypto provider. */
+/** Provides hashes, keys and signatures, and encapsulates the crypto provider. */
 @NullMarked
 package io.timecoin.node.crypto;
 

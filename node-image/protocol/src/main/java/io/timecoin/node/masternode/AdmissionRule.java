@@ -3,13 +3,13 @@ package io.timecoin.node.masternode;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Who may become a masternode after the genesis; the genesis says it (consensus.md, Membership). */
+/** The genesis setting that controls which masternodes may register later (consensus.md, Membership). */
 public enum AdmissionRule {
-    /** The masternodes of the genesis are those of every height. */
+    /** The genesis masternodes never change. */
     CLOSED("closed"),
-    /** Whoever locks the collateral of a tier above Free. */
+    /** Anyone who locks the collateral of a tier above Free may register. */
     COLLATERAL("collateral"),
-    /** Free masternodes too: for test networks, where votes need not cost anything. */
+    /** Free masternodes may register too. Meant for test networks, where votes need not cost anything. */
     FREE("free");
 
     private final String wireName;
@@ -23,7 +23,7 @@ public enum AdmissionRule {
         return wireName;
     }
 
-    /** The admission of such a name, case sensitive. */
+    /** Returns the rule with this case-sensitive wire name. */
     public static Optional<AdmissionRule> ofWireName(String name) {
         return Arrays.stream(values()).filter(one -> one.wireName.equals(name)).findFirst();
     }

@@ -8,11 +8,11 @@ import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signature;
 
 /**
- * A witness' statement that it saw a heartbeat (protocol.md, Heartbeats).
+ * A witness's statement that it saw a heartbeat (protocol.md, Heartbeats).
  *
  * @param heartbeat hash of the heartbeat
- * @param witness address text of the masternode that saw it
- * @param timestamp when, in seconds since 1970
+ * @param witness address of the masternode that saw it
+ * @param timestamp when it was seen, in seconds since 1970
  * @param publicKey of the witness
  */
 public record Attestation(Hash heartbeat, String witness, long timestamp, PublicKey publicKey) {
@@ -29,6 +29,6 @@ public record Attestation(Hash heartbeat, String witness, long timestamp, Public
                 .bytes();
     }
 
-    /** An attestation as it travels. */
+    /** An attestation with its signature, as sent to peers. */
     public record Signed(Attestation attestation, Signature signature) {}
 }

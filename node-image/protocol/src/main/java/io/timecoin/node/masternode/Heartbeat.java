@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A masternode's statement that it was alive (protocol.md, Heartbeats).
+ * A masternode's liveness announcement (protocol.md, Heartbeats).
  *
- * @param address text that names the masternode
- * @param sequence unsigned 64 bits, growing with each heartbeat of an address
+ * @param address identifies the masternode
+ * @param sequence unsigned 64 bits; increases with each heartbeat of an address
  * @param timestamp seconds since 1970
  */
 public record Heartbeat(String address, long sequence, long timestamp, PublicKey publicKey) {
-    /** How far a heartbeat's time may lie from now, on either side (protocol.md). */
+    /** Maximum difference between a heartbeat's timestamp and the local clock, in either direction (protocol.md). */
     public static final Duration WINDOW = Duration.ofMinutes(3);
 
     private static final Bytes DOMAIN = Bytes.utf8("TIMECOIN_HEARTBEAT:");
@@ -33,13 +33,13 @@ public record Heartbeat(String address, long sequence, long timestamp, PublicKey
                 .bytes();
     }
 
-    /** The hash by which witnesses name it; it does not cover the key. */
+    /** The hash that attestations refer to. It does not cover the key. */
     public Hash hash() {
         return Sha256.hash(
                 Bytes.utf8(address), LittleEndian.u64(sequence), LittleEndian.u64(timestamp));
     }
 
-    /** Whether its time is close enough to now. */
+    /** Whether the timestamp is within {@link #WINDOW} of {@code now}. */
     public boolean isTimely(Instant now) {
         return isTimely(Instant.ofEpochSecond(timestamp), now);
     }
@@ -48,6 +48,6 @@ public record Heartbeat(String address, long sequence, long timestamp, PublicKey
         return Duration.between(time, now).abs().compareTo(WINDOW) <= 0;
     }
 
-    /** A heartbeat as it travels. */
+    /** A heartbeat with its signature, as sent to peers. */
     public record Signed(Heartbeat heartbeat, Signature signature) {}
 }

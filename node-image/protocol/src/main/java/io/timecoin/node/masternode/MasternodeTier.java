@@ -2,7 +2,7 @@ package io.timecoin.node.masternode;
 
 import io.timecoin.node.chain.TxOutput;
 
-/** Tiers of masternodes (protocol.md, Masternodes). Constants stand in the order of their binary form. */
+/** The masternode tiers (protocol.md, Masternodes), declared in the order of their binary encoding. */
 public enum MasternodeTier {
     FREE("Free", 0, 100, 85),
     BRONZE("Bronze", 1_000, 1_000, 90),
@@ -32,25 +32,25 @@ public enum MasternodeTier {
         return collateralTime;
     }
 
-    /** Collateral in the units of an output. */
+    /** Collateral in units of 10^-8 TIME. */
     public long collateral() {
         return collateralTime * TxOutput.UNITS_PER_TIME;
     }
 
-    /** Weight in the split of a block's reward; it plays no part in votes. */
+    /** Weight in the split of a block's reward. It does not affect voting. */
     public long rewardWeight() {
         return rewardWeight;
     }
 
-    /** Uptime that is expected of the tier; nothing follows from it in blocks. */
+    /** The uptime expected of the tier. No consensus rule depends on it. */
     public int leastUptimePercent() {
         return leastUptimePercent;
     }
 
     /**
-     * The tier of a JSON name.
+     * Returns the tier with this wire name.
      *
-     * @throws IllegalArgumentException for any other text
+     * @throws IllegalArgumentException if the name is unknown
      */
     public static MasternodeTier fromWireName(String name) {
         for (MasternodeTier tier : values()) {

@@ -4,10 +4,10 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 
 /**
- * A masternode that takes part in deciding a height.
+ * A registered masternode.
  *
- * @param name what people call it, e.g. {@code gold-0}; no rule depends on it
- * @param rewardAddress text that receives its share of each block's reward
+ * @param name a display name, such as {@code gold-0}; no rule depends on it
+ * @param rewardAddress the address that receives its share of each block reward
  */
 public record Member(PublicKey publicKey, MasternodeTier tier, String rewardAddress, String name) {
     public NodeId nodeId() {

@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Masternodes, such as the voters of a height, sorted by public key and without repetition; never empty. */
+/** A non-empty set of masternodes, such as the voters of a height, sorted by public key. */
 public record MemberSet(List<Member> members) {
     public MemberSet {
         members = members.stream().sorted(Comparator.comparing(Member::publicKey)).toList();
@@ -26,7 +26,7 @@ public record MemberSet(List<Member> members) {
         }
     }
 
-    /** n: how many masternodes there are. */
+    /** n: the number of masternodes. */
     public int size() {
         return members.size();
     }
@@ -41,17 +41,17 @@ public record MemberSet(List<Member> members) {
         return (2 * voters + 2) / 3;
     }
 
-    /** f = ⌈n/3⌉ − 1: so many may be faulty in any way. */
+    /** f = ⌈n/3⌉ − 1: the number of Byzantine masternodes that the set tolerates. */
     public int faulty() {
         return (members.size() - 1) / 3;
     }
 
-    /** n − q + 1: so many votes hold at least one of an honest masternode, if fewer than n/3 are faulty. */
+    /** n − q + 1: the number of votes that includes an honest one, if fewer than n/3 are faulty. */
     public int honestWitness() {
         return members.size() - quorum() + 1;
     }
 
-    /** The masternode with this key; looked up once for each vote, so in logarithmic time. */
+    /** Returns the masternode with this key. Uses binary search, because every vote needs a lookup. */
     public Optional<Member> find(PublicKey key) {
         int low = 0;
         int high = members.size() - 1;
@@ -67,7 +67,7 @@ public record MemberSet(List<Member> members) {
         return Optional.empty();
     }
 
-    /** The keys, in a set that the caller may change. */
+    /** Returns the keys in a new mutable set. */
     public SortedSet<PublicKey> keys() {
         return members.stream()
                 .map(Member::publicKey)

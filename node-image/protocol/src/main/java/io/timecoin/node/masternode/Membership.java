@@ -22,17 +22,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The masternodes of the next height, as the chain below it says (consensus.md, Membership): those of the genesis, then
+ * The masternodes of the next height, derived from the chain (consensus.md, Membership): the genesis set, updated by
  * the registrations, deregistrations and motions in blocks. The voters change by at most one per block.
  *
- * @param number of the set: 0 for that of the genesis, one more with each change of the voters
+ * @param number the set number: 0 at the genesis, incremented with each change of the voters
  * @param set the voters, who decide the next height
- * @param earlier the sets before, the newest last, as far as they are kept: {@link #KEPT}
- * @param waiting changes that stand in blocks and take effect later, in their order; none under rule set 3
- * @param deposits outputs of registered masternodes; who spends one leaves
+ * @param earlier up to {@link #KEPT} previous voter sets, newest last
+ * @param waiting committed changes that are queued to take effect, in order; empty under rule set 3
+ * @param deposits the registration outputs of masternodes; spending one deregisters its masternode
  * @param registered voters and standbys, who share the rewards
- * @param departing voters that have asked to leave, and keep their seats until a motion takes them
- * @param unseated standbys that lost their seats for silence, and need no new endorsement
+ * @param departing voters that have asked to leave, and keep their seats until a motion removes them
+ * @param unseated standbys that lost their seats for inactivity, and need no new endorsement
  */
 public record Membership(
         long number,
@@ -44,10 +44,10 @@ public record Membership(
         SortedSet<PublicKey> departing,
         SortedSet<PublicKey> unseated) {
 
-    /** No change makes the set smaller. */
+    /** The minimum number of voters that a deregistration may leave. */
     public static final int LEAST = 3;
 
-    /** Sets before the current one that are kept. */
+    /** The number of previous voter sets that are retained. */
     public static final int KEPT = 16;
 
     private static final Bytes DOMAIN = Bytes.utf8("TIME membership/1\n");
@@ -90,12 +90,12 @@ public record Membership(
         return departing.contains(key) || waiting.contains(new MembershipChange.Leave(key));
     }
 
-    /** What the coinbase of the next block commits to under rule set 3 (protocol.md, Blocks). */
+    /** Returns the hash that the next block's coinbase commits to under rule set 3 (protocol.md, Blocks). */
     public Hash hash() {
         return Sha256.hash(DOMAIN, MembershipCodec.committed(this));
     }
 
-    /** Outputs that lock the collateral of masternodes and of those that wait to join: who spends one leaves. */
+    /** Returns the collateral outputs of registered and queued masternodes. Spending one deregisters its masternode. */
     public SortedSet<OutPoint> collateral() {
         SortedSet<OutPoint> locked = new TreeSet<>(deposits.keySet());
         waiting.stream()
@@ -105,7 +105,7 @@ public record Membership(
         return locked;
     }
 
-    /** The members of the set of a number, as far as it is known. */
+    /** Returns the voter set with this number, or empty if it is not retained or does not exist yet. */
     public Optional<MemberSet> setOf(long wanted) {
         if (wanted == number) {
             return Optional.of(set);
@@ -117,9 +117,9 @@ public record Membership(
     }
 
     /**
-     * The masternodes after one more block, which keeps the rules.
+     * Returns the membership after the next block, which must be valid.
      *
-     * @param admission of the network: where it is closed no block changes anything
+     * @param admission the chain's admission rule; on a closed chain, only a recovery block changes the membership
      */
     public Membership after(Block block, NetworkType network, AdmissionRule admission) {
         Optional<RecoveryMark> recovery = RecoveryMark.of(block);
@@ -152,14 +152,14 @@ public record Membership(
         return seating.newSet();
     }
 
-    /** The earlier sets of the next one. */
+    /** Returns the {@code earlier} list of the next set. */
     List<MemberSet> keptSets() {
         List<MemberSet> sets = new ArrayList<>(earlier);
         sets.add(set);
         return sets.subList(Math.max(0, sets.size() - KEPT), sets.size());
     }
 
-    /** The masternodes after so many blocks of which none changes anything: what waits goes on. */
+    /** Returns the membership after a number of blocks without new changes. Queued changes still take effect. */
     public Membership afterQuiet(long blocks) {
         Membership reached = this;
         for (long i = 0; i < blocks && !reached.waiting.isEmpty(); i++) {
@@ -168,7 +168,7 @@ public record Membership(
         return reached;
     }
 
-    /** With the first waiting change that may take effect now. */
+    /** Applies the first queued change that may take effect. */
     private Membership advanced() {
         for (MembershipChange change : waiting) {
             switch (change) {
@@ -209,7 +209,7 @@ public record Membership(
         return next(without(leave.key()), List.of(leave), depositsWithout(leave.key()));
     }
 
-    /** A masternode that leaves and joins anew changes its tier or address; who votes stays the same. */
+    /** Re-registers a masternode with another tier or address. The voters and the set number stay the same. */
     private Membership renewed(MembershipChange.Leave leave, MembershipChange.Join join) {
         List<Member> members = without(leave.key());
         members.add(join.member());

@@ -3,15 +3,15 @@ package io.timecoin.node.masternode;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.PublicKey;
 
-/** A change of the set of masternodes that stands in a block and waits for its turn. */
+/** A committed registration or deregistration that is queued to take effect. */
 public sealed interface MembershipChange {
-    /** The masternode that it is about. */
+    /** The key of the affected masternode. */
     PublicKey key();
 
     /**
      * A masternode joins.
      *
-     * @param deposit the output that spending leaves by
+     * @param deposit the registration output; spending it deregisters the masternode
      */
     record Join(Member member, OutPoint deposit) implements MembershipChange {
         @Override

@@ -12,13 +12,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** {@link Membership} in binary form, in the manner of protocol.md, Types. */
+/** Serializes a {@link Membership} with the encoding of protocol.md, Types. */
 public final class MembershipCodec {
     private static final int LEAST_TEXT_BYTES = Long.BYTES;
 
     private MembershipCodec() {}
 
-    /** The stored form. Seats follow only where they matter, so release 1.0.0 reads whatever its rule sets lead to. */
+    /** Serializes for storage. Seats are appended only if needed, so release 1.0.0 can read states of its rule sets. */
     public static Bytes write(Membership membership) {
         BincodeWriter out = new BincodeWriter().u64(membership.number());
         write(out, membership.set());
@@ -30,7 +30,7 @@ public final class MembershipCodec {
         return out.toBytes();
     }
 
-    /** What {@link Membership#hash} covers: all but the earlier sets, which the number counts. */
+    /** Returns the bytes that {@link Membership#hash} covers: everything except the earlier sets. */
     static Bytes committed(Membership membership) {
         BincodeWriter out = new BincodeWriter().u64(membership.number());
         write(out, membership.set());
@@ -56,9 +56,9 @@ public final class MembershipCodec {
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Deserializes the output of {@link #write}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the input is malformed
      */
     public static Membership read(Bytes image) {
         BincodeReader in = new BincodeReader(image);

@@ -10,7 +10,7 @@ import io.timecoin.node.crypto.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The changes that wait under rule sets 1 and 2, while those of a block are added. */
+/** Adds a block's membership changes to the queue of pending changes, under rule sets 1 and 2. */
 final class MembershipQueue {
     private final Membership before;
     private final NetworkType network;
@@ -32,7 +32,7 @@ final class MembershipQueue {
         return changes;
     }
 
-    /** What it spends comes before what it registers, so one transaction can do both. */
+    /** Spends come before registrations, so one transaction can replace a registration. */
     private void add(Transaction transaction) {
         transaction.spends().forEach(this::spent);
         Hash txid = transaction.txid();
@@ -73,7 +73,7 @@ final class MembershipQueue {
         }
     }
 
-    /** A key that is registered already has to leave first. */
+    /** A key that is already registered must leave first. */
     private boolean mayJoin(PublicKey key) {
         boolean joins = changes.stream().anyMatch(change -> isJoinOf(key, change));
         boolean leaves = changes.contains(new MembershipChange.Leave(key));

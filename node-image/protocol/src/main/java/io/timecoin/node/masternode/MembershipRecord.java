@@ -14,21 +14,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the script of an output says about the set of masternodes, in place of an address (consensus.md, Membership):
- * one line of text, so that it is read by people and by nodes of protocol v1, to which scripts are text.
+ * An output script that registers or deregisters a masternode (consensus.md, Membership). It is one line of text, so
+ * that users can read it and so can protocol v1 nodes, which treat scripts as text.
  *
- * <p>The masternode itself signs it, or anyone could register a stranger's key with their own reward address. The
- * signature covers the network and the first output that the transaction spends: an output is spent once, so no record
- * counts twice.
+ * <p>The masternode signs it; otherwise anyone could register someone else's key with their own reward address. The
+ * signature covers the chain ID and the transaction's first input, which can be spent only once, so a record cannot be
+ * replayed.
  */
 public sealed interface MembershipRecord {
-    /** Bytes of the longest script. */
+    /** Maximum script length in bytes. */
     int MAX_LENGTH = 512;
 
     /**
-     * A masternode joins; the output locks its collateral, and spending it leaves.
+     * Registers a masternode. The output locks its collateral, and spending it deregisters the masternode.
      *
-     * @param owner who may spend the output
+     * @param owner the address that may spend the output
      * @param proof the masternode's signature
      */
     record Join(Member member, Address owner, Signature proof) implements MembershipRecord {
@@ -60,7 +60,7 @@ public sealed interface MembershipRecord {
     }
 
     /**
-     * A masternode leaves; its collateral, if it has any, can still be spent by its owner.
+     * Deregisters a masternode. Its owner can still spend any collateral.
      *
      * @param proof the masternode's signature
      */
@@ -80,10 +80,10 @@ public sealed interface MembershipRecord {
         }
     }
 
-    /** What every script of this kind begins with; no address does. */
+    /** The prefix of every membership script. No address starts with it. */
     String PREFIX = "masternode/1 ";
 
-    /** Names are shown in logs and metrics. */
+    /** Valid masternode names. They are restricted because they appear in logs and metrics. */
     Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     Bytes DOMAIN = Bytes.utf8("TIME masternode/1\n");
@@ -94,7 +94,7 @@ public sealed interface MembershipRecord {
     /** The masternode's signature. */
     Signature proof();
 
-    /** Who may spend the output that carries the record. */
+    /** Returns the address that may spend the record's output. */
     Address owner(NetworkType network);
 
     /** The text that is signed. */
@@ -106,7 +106,7 @@ public sealed interface MembershipRecord {
     }
 
     /**
-     * What the masternode signs.
+     * Returns the bytes that the masternode signs.
      *
      * @param firstInput the first output that the transaction spends
      */
@@ -114,21 +114,21 @@ public sealed interface MembershipRecord {
         return signedBytes(content(), chainId, firstInput);
     }
 
-    /** The record by which a masternode joins with a transaction that spends this output first. */
+    /** Signs a registration for a transaction whose first input is {@code firstInput}. */
     static Join join(
             Member member, Address owner, Hash chainId, OutPoint firstInput, Signer masternode) {
         Bytes message = signedBytes(Join.content(member, owner), chainId, firstInput);
         return new Join(member, owner, masternode.sign(message));
     }
 
-    /** The record by which a masternode leaves with a transaction that spends this output first. */
+    /** Signs a deregistration for a transaction whose first input is {@code firstInput}. */
     static Leave leave(Hash chainId, OutPoint firstInput, Signer masternode) {
         PublicKey key = masternode.publicKey();
         return new Leave(
                 key, masternode.sign(signedBytes(Leave.content(key), chainId, firstInput)));
     }
 
-    /** Reads a script; nothing where it is no record of this network in its only form. */
+    /** Parses a script, or returns empty unless it is a canonical record for this network. */
     static Optional<MembershipRecord> parse(Bytes script, NetworkType network) {
         // Every record holds a key in hex, which is longer than any address.
         if (script.length() <= Address.MAX_LENGTH
@@ -140,7 +140,7 @@ public sealed interface MembershipRecord {
             return read(script.toUtf8().split(" ", -1), network)
                     .filter(record -> record.toScript().equals(script));
         } catch (IllegalArgumentException notARecord) {
-            // A script may be any bytes; what is no record is what nobody can spend.
+            // A script may hold arbitrary bytes. A malformed record is just an unspendable output.
             return Optional.empty();
         }
     }

@@ -5,19 +5,19 @@ import io.timecoin.node.crypto.PublicKey;
 import java.util.Locale;
 
 /**
- * A membership change that a leader states in its block, and that the voters decide on their own observations
+ * A membership change that a leader proposes in its block. Voters accept or reject it based on their own observations
  * (consensus.md, Seats).
  *
- * @param key of the masternode that it concerns
+ * @param key of the affected masternode
  */
 public record Motion(Kind kind, PublicKey key) {
-    /** Every voter exchanges votes with every other, so the cost of a block grows with the square of this. */
+    /** Maximum number of voters. All voters exchange votes, so the cost of a block is quadratic in this. */
     public static final int MAX_SEATS = 100;
 
-    /** The fewest seats that tolerate a faulty voter. Silence, which a partition can fake, never leaves fewer. */
+    /** The fewest seats that tolerate a faulty voter. Unseating stops here, as a partition mimics inactivity. */
     public static final int TOLERANT_SEATS = 4;
 
-    /** What a motion does. */
+    /** The effect of a motion. */
     public enum Kind {
         /** A standby becomes a voter. */
         SEAT,
@@ -28,13 +28,13 @@ public record Motion(Kind kind, PublicKey key) {
         /** An absent standby is deregistered; under rule set 2, an absent voter. */
         ABSENT;
 
-        /** The word in the coinbase. */
+        /** The keyword in the coinbase script. */
         public String wireName() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** Whether a block may carry this motion. Whether it is justified is for the voters to judge. */
+    /** Whether a block may carry this motion. Each voter decides separately whether it is justified. */
     public boolean isAdmissible(Membership membership, RuleSet inForce, AdmissionRule admission) {
         if (admission == AdmissionRule.CLOSED || !inForce.removesAbsent()) {
             return false;

@@ -25,7 +25,7 @@ final class Seating {
     private final SortedSet<PublicKey> unseated;
     private final SortedMap<OutPoint, PublicKey> deposits;
 
-    /** Changes that were queued under an earlier rule set count as requested now. */
+    /** Starts from a membership, and applies any changes that were queued under an earlier rule set. */
     Seating(Membership before) {
         this.before = before;
         before.registered().members().forEach(member -> registered.put(member.publicKey(), member));
@@ -115,12 +115,12 @@ final class Seating {
         }
     }
 
-    /** Deregisters every voter but these. */
+    /** Deregisters every voter except these. */
     void keepVoters(Set<PublicKey> kept) {
         voters.stream().filter(key -> !kept.contains(key)).toList().forEach(this::deregister);
     }
 
-    /** The result: a new set if a seat has changed, and the same instance if nothing has. */
+    /** Returns the result: a new set if a seat has changed, and the same instance if nothing has. */
     Membership membership() {
         Membership after = changesSeats() ? newSet() : build(before.number(), before.earlier());
         return after.equals(before) ? before : after;

@@ -1,4 +1,4 @@
-/** Tiers and the set of masternodes that decides a height. */
+/** Defines masternode tiers, heartbeats, voter sets and membership changes. */
 @NullMarked
 package io.timecoin.node.masternode;
 

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A file with the IDs of accepted recoveries, one per line. Nodes look for it beside their peers file. No setting names it, because a changed setting restarts nodes and release 1.0.0 refuses unknown ones.
+ * Reads and writes the file of accepted recovery IDs, one per line, which nodes expect next to their peers file. Its
+ * path is not a setting, because a changed setting restarts nodes and release 1.0.0 rejects unknown ones.
  */
 public final class RecoveryList {
 
@@ -16,7 +17,7 @@ public final class RecoveryList {
         return ids.stream().map(id -> id + "\n").collect(Collectors.joining());
     }
 
-    /** The IDs in a file, unchecked; blank lines are skipped. */
+    /** Returns the IDs in a file without validating them. Blank lines are skipped. */
     public static List<String> parse(String text) {
         return text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
     }

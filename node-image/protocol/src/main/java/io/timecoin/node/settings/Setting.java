@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Every setting of a node, with what docs/node-settings.md says of it. */
+/** The settings of a node, with the defaults and descriptions shown in docs/node-settings.md. */
 public enum Setting {
     NAME("name", "node", "Name of the node: up to 63 lowercase letters, digits, hyphens and dots."),
     NETWORK(
@@ -116,7 +116,7 @@ public enum Setting {
             "8s",
             "Consensus timeouts double up to this, then grow by an eighth of it each round.");
 
-    /** What the environment variables of all settings begin with. */
+    /** The prefix of every setting's environment variable. */
     public static final String VARIABLE_PREFIX = "TIME_";
 
     private final String key;
@@ -129,12 +129,12 @@ public enum Setting {
         this.meaning = meaning;
     }
 
-    /** What counts where nothing is set, as a person would write it; empty if that is nothing. */
+    /** The default value as written in a configuration file; empty if there is none. */
     public String standard() {
         return standard;
     }
 
-    /** For people, in a sentence. */
+    /** The description for users. */
     public String meaning() {
         return meaning;
     }
@@ -152,12 +152,12 @@ public enum Setting {
                         .toUpperCase(Locale.ROOT);
     }
 
-    /** Sets it in the tree of a configuration file. */
+    /** Writes a value for this setting into the tree of a configuration file. */
     public void putInto(ObjectNode file, String value) {
         section(file).put(leaf(), value);
     }
 
-    /** Sets what a node needs to join a chain: the hash of its genesis and, above height 0, a trusted block. */
+    /** Writes the settings for joining a chain: its genesis hash and, above height 0, a trusted block. */
     public static void putJoinInto(ObjectNode file, String genesisHash, long height, String hash) {
         GENESIS_HASH.putInto(file, genesisHash);
         if (height > 0) {
@@ -192,12 +192,12 @@ public enum Setting {
                 .findFirst();
     }
 
-    /** Whether keys of the file stand below this one, as {@code p2p.listen} below {@code p2p}. */
+    /** Whether the key is the parent of other keys, as {@code p2p} is of {@code p2p.listen}. */
     public static boolean isSection(String key) {
         return Arrays.stream(values()).anyMatch(setting -> setting.key.startsWith(key + "."));
     }
 
-    /** Whether it has several values: a list in the file, or words with commas between them. */
+    /** Whether the setting takes several values: a list in the file, or a comma-separated string. */
     public boolean isList() {
         return this == RPC_METHODS || this == RECOVERIES || this == RPC_ORIGINS;
     }

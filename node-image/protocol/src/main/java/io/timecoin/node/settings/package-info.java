@@ -1,4 +1,4 @@
-/** The keys of a node's settings, for the node that reads them and the programs that write them. */
+/** Defines the keys of node settings, shared by the node that reads them and the programs that write them. */
 @NullMarked
 package io.timecoin.node.settings;
 

@@ -1,11 +1,11 @@
 package io.timecoin.node.status;
 
 /**
- * A peer whose connections keep ending within a minute.
+ * A peer whose connections repeatedly drop within a minute.
  *
  * @param address {@code host:port}
  * @param name may be empty
- * @param drops such connections in a row
- * @param reason why the last one ended, for people
+ * @param drops the number of consecutive short-lived connections
+ * @param reason a human-readable reason for the last drop
  */
 public record FlappingPeer(String address, String name, int drops, String reason) {}

@@ -16,7 +16,7 @@ public final class JoinString {
     private JoinString() {}
 
     /**
-     * The string by which others join a chain. IPv6 addresses lose their brackets, which a shell would expand.
+     * Formats a join string. IPv6 addresses lose their brackets, which a shell would expand.
      *
      * @param height of a recent block
      * @param hash of that block
@@ -35,9 +35,9 @@ public final class JoinString {
     }
 
     /**
-     * The same for any chain.
+     * Formats a join string for a chain that may have been recovered.
      *
-     * @param recoveries IDs of the chain's recoveries, which a node that joins accepts
+     * @param recoveries IDs of the chain's recoveries, which a joining node accepts
      */
     public static String of(
             String network,

@@ -11,22 +11,22 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * A node's answer to {@code GET /status}; {@link StatusCodec} maps the components to JSON by name. Clients of any
- * version read nodes of any version, so fields are added and never change their meaning. A component that is a record,
- * an enum or an instant needs a default in the constructor, for nodes that do not report it. Hashes and identities are
- * lower-case hex.
+ * The response to {@code GET /status}; {@link StatusCodec} maps the components to JSON by name. Clients of any version
+ * read nodes of any version, so fields may be added but never change their meaning. A component that is a record, an
+ * enum or an instant needs a default in the constructor, for nodes that do not report it. Hashes and IDs are lower-case
+ * hex.
  *
- * @param version the tag of the image that runs, e.g. {@code 1.0.1}
+ * @param version the tag of the running image, such as {@code 1.0.1}
  * @param tier the tier's name, or {@link #NO_TIER}
- * @param clockOffsetMillis median of how far the peers' clocks are ahead of this one's at least, in milliseconds; 0
- *     while no peer has told its time
+ * @param clockOffsetMillis median lower bound on how far the peers' clocks are ahead of this node's, in milliseconds; 0
+ *     until a peer has reported its time
  * @param synced whether the node has caught up with its peers, if it has any, and has not halted
- * @param halted why the node signs nothing more, if so; a part of a sentence
- * @param readiness whether it can be relied on
- * @param payments whether it helps to make them final
- * @param flappingPeers those whose connections keep ending within a minute, by address
- * @param waitingToStop masternodes that were told to stop and stay until the chain can spare them, this one included
- * @param join the {@link JoinString}; empty while no address of a node is known
+ * @param halted why the node has stopped signing, if it has; a sentence fragment
+ * @param readiness whether the node is ready
+ * @param payments whether the node approves payments
+ * @param flappingPeers peers whose connections repeatedly drop within a minute, by address
+ * @param waitingToStop masternodes, including this one, that are delaying their shutdown to protect the quorum
+ * @param join the {@link JoinString}; empty while no node address is known
  */
 public record NodeStatus(
         String version,
@@ -54,7 +54,7 @@ public record NodeStatus(
         Rules rules,
         Seats seats,
         Optional<String> join) {
-    /** The tier of a node that is no masternode. */
+    /** The tier that a full node reports. */
     public static final String NO_TIER = "None";
 
     public NodeStatus {
@@ -73,7 +73,7 @@ public record NodeStatus(
         seats = requireNonNullElse(seats, Seats.UNTOLD);
     }
 
-    /** A status for planning and simulating rollouts: what they do not decide on has its default. */
+    /** Creates a status for planning and simulating rollouts. Fields that rollouts ignore get defaults. */
     public NodeStatus(
             String version,
             String network,
@@ -118,7 +118,7 @@ public record NodeStatus(
                 Optional.empty());
     }
 
-    /** This status with other seats, for planning and simulating rollouts. */
+    /** Returns a copy with other seats, for planning and simulating rollouts. */
     public NodeStatus withSeats(Seats other) {
         return new NodeStatus(
                 version,
@@ -148,7 +148,7 @@ public record NodeStatus(
                 join);
     }
 
-    /** What this node waits for, if it was told to stop and the quorum needs it; a part of a sentence. */
+    /** Returns what this node is waiting for, as a sentence fragment, if it is delaying its shutdown. */
     public Optional<String> waitsToStop() {
         return waitingToStop.stream()
                 .filter(waiting -> waiting.nodeId().equals(nodeId))
@@ -166,15 +166,15 @@ public record NodeStatus(
     }
 
     /**
-     * Whether the node is where its network is and, as a masternode, takes part.
+     * Whether the node has caught up with its network and, if it is a masternode, takes part in consensus.
      *
-     * @param reason what it does, or what is in its way; a part of a sentence about the node
+     * @param reason the node's current activity or what blocks it; a sentence fragment about the node
      */
     public record Readiness(boolean ready, String reason) {
-        /** How the reason of a halted node begins; release 1.0.0 reports a halt in no other way. */
+        /** The prefix of a halted node's reason. Release 1.0.0 has no other way to report a halt. */
         public static final String HALTED = "has stopped to sign: ";
 
-        /** Part of the reason of a node whose blocks a rewind or a recovery has dropped. */
+        /** Appears in the reason of a node whose blocks were dropped by a rewind or a recovery. */
         public static final String CONFLICT = "its chain conflicts with";
 
         /** Whether the node follows a branch that its network has dropped. */
@@ -190,51 +190,51 @@ public record NodeStatus(
     }
 
     /**
-     * Whether the node approves payments. They become final while a quorum of the masternodes does.
+     * Whether the node approves payments. Payments become final only while a quorum of the voters does.
      *
-     * @param reason what it does, or why it approves none; a part of a sentence about the node
+     * @param reason the node's current activity or why it does not approve; a sentence fragment about the node
      * @param probes whether its release approves the probe, on connecting and with each heartbeat
      */
     public record Payments(boolean approves, String reason, boolean probes) {
         /** A node that does not report it is assumed to approve. */
         public static final Payments UNTOLD = new Payments(true, "", false);
 
-        /** The reason of a masternode that has lost its store; release 1.0.0 gives the same. */
+        /** The reason reported by a masternode that has lost its store. It must match the text of release 1.0.0. */
         public static final String ABSTAINS =
                 "lacks the record of what its key has approved, and waits until blocks carry that";
 
-        /** How the reason of a masternode with a full mempool begins. */
+        /** The prefix of the reason reported by a masternode with a full mempool. */
         public static final String BUSY = "refuses payments as BUSY until a block makes room: ";
 
-        /** Whether it approves none because of its data, which later blocks put right. */
+        /** Whether approvals are suspended by a lost store or a full mempool, which later blocks resolve. */
         public boolean waitsForBlocks() {
             return !approves && (reason.equals(ABSTAINS) || reason.startsWith(BUSY));
         }
     }
 
-    /** What the node does about blocks that it may lack. */
+    /** The state of block synchronization. */
     public enum SyncState {
-        /** It has just started and asks its peers how far their chains go. */
+        /** The node has just started and is asking its peers for their heights. */
         @JsonProperty("Asking")
         ASKING,
-        /** A peer has proved a longer chain, whose blocks are fetched. */
+        /** A peer has proved a longer chain, and the node is downloading it. */
         @JsonProperty("Fetching")
         FETCHING,
         /** No peer has proved a longer chain. */
         @JsonProperty("Idle")
         IDLE,
-        /** A state of a later version, or none. */
+        /** The state is missing, or was added in a later version. */
         @JsonEnumDefaultValue
         UNKNOWN
     }
 
     /**
-     * How far the node is with fetching blocks.
+     * The progress of block synchronization.
      *
-     * @param target height that a peer has proved, or the node's own
-     * @param blocksPerSecond since this fetching began; 0 while nothing is fetched
-     * @param secondsLeft until the target at that rate; empty while no rate is known
-     * @param backfillLeft old blocks that are still to be fetched, below those that are there
+     * @param target the height that a peer has proved, or the node's own
+     * @param blocksPerSecond the rate since this download began; 0 while idle
+     * @param secondsLeft the estimated time to reach the target; empty while no rate is known
+     * @param backfillLeft the number of historical blocks still to download, below the stored ones
      */
     public record Sync(
             SyncState state,
@@ -250,11 +250,12 @@ public record NodeStatus(
     }
 
     /**
-     * The chain as this node holds it.
+     * This node's view of the chain.
      *
-     * @param headTime the slot of the head
-     * @param missedSlots slots h whose block committed after slot h + 1 had opened: of the chain, not of this node
-     * @param recent the highest blocks, newest first, at most {@value #RECENT}
+     * @param headTime the slot time of the head
+     * @param missedSlots slots h whose block committed after slot h + 1 had opened; counted for the chain, not this
+     *     node
+     * @param recent the latest blocks, newest first, at most {@value #RECENT}
      */
     public record Chain(
             String genesisHash,
@@ -263,7 +264,7 @@ public record NodeStatus(
             Optional<Instant> headTime,
             long missedSlots,
             List<RecentBlock> recent) {
-        /** Blocks shown, enough for any two live nodes to have one in common. */
+        /** Number of blocks reported, enough for any two live nodes to have one in common. */
         public static final int RECENT = 16;
 
         /** How far the head's slot may lie in the future before the chain is reported as ahead of the clock. */
@@ -284,14 +285,13 @@ public record NodeStatus(
     public record RecentBlock(long height, String hash, String utxo) {}
 
     /**
-     * The height being decided and who decides it.
+     * The state of consensus at the current height.
      *
-     * @param activeMasternodes members with a heartbeat of the last three minutes that enough witnesses have seen,
-     *     oneself
-     *     included; of whom none has come yet, since this node has just started, those with a signed vote of that time
+     * @param activeMasternodes members, including this node, with a sufficiently witnessed heartbeat in the last three
+     *     minutes; just after startup, a signed vote in that time counts for members without a heartbeat yet
      * @param height the height being decided
-     * @param leader node id of the leader of the round
-     * @param tiers those of which there are members, from the lowest
+     * @param leader node ID of the round's leader
+     * @param tiers the tiers that have members, lowest first
      */
     public record Consensus(
             int activeMasternodes,
@@ -310,7 +310,7 @@ public record NodeStatus(
             tiers = List.copyOf(tiers);
         }
 
-        /** With what a rollout decides on. */
+        /** Creates an instance with only the fields that rollouts use. */
         public Consensus(
                 int active, int total, int quorum, long height, List<MemberActivity> members) {
             this(active, total, quorum, height, 0, "", "", members, List.of());
@@ -318,12 +318,11 @@ public record NodeStatus(
     }
 
     /**
-     * What this node has seen of one member.
+     * One member's activity as seen by this node.
      *
-     * @param active whether it is one of the active masternodes
-     * @param lastSignedHeight highest height for which this node has seen a precommit of the member, or after which it
-     *     became
-     *     one; 0 for none
+     * @param active whether it counts as an active masternode
+     * @param lastSignedHeight the highest height at which this node saw its precommit, or after which it became a
+     *     member; 0 for none
      * @param lastHeartbeat when the member was last seen to sign anything
      * @param lastApproval when the member was last seen to approve payments
      * @param lastProbe when the member was last seen to approve the probe
@@ -336,7 +335,7 @@ public record NodeStatus(
             Optional<Instant> lastHeartbeat,
             Optional<Instant> lastApproval,
             Optional<Instant> lastProbe) {
-        /** Of a member whose heartbeats and approvals are not known. */
+        /** Creates the activity of a member whose heartbeats and approvals are unknown. */
         public MemberActivity(String nodeId, String name, long lastSignedHeight) {
             this(
                     nodeId,
@@ -350,13 +349,13 @@ public record NodeStatus(
     }
 
     /**
-     * The rules of the chain, by number.
+     * The chain's rule sets, by number.
      *
-     * @param known the newest that this release has
-     * @param waitingFor node ids of the masternodes that have not agreed to the next ones
+     * @param known the newest rule set that this release supports
+     * @param waitingFor node IDs of the masternodes that have not signalled the next rule set
      */
     public record Rules(int inForce, int known, List<String> waitingFor) {
-        /** Of a node that knows the first rule set only. */
+        /** The default for a node that supports only rule set 1. */
         static final Rules UNTOLD = new Rules(1, 1, List.of());
 
         public Rules {
@@ -364,7 +363,7 @@ public record NodeStatus(
         }
     }
 
-    /** Counts since the process started; resolved duplicates count as completed, refused dials do not. */
+    /** Handshake counters since process start. Resolved duplicates count as completed; refused dials do not. */
     public record Handshakes(
             long begun, long completed, long failed, long refused, long duplicates) {
         public static final Handshakes NONE = new Handshakes(0, 0, 0, 0, 0);
@@ -381,7 +380,7 @@ public record NodeStatus(
     }
 
     /**
-     * One ready connection.
+     * One established peer connection.
      *
      * @param height the highest block that the peer was seen to have, 0 for none
      */
@@ -401,7 +400,7 @@ public record NodeStatus(
             direction = requireNonNullElse(direction, Direction.UNKNOWN);
         }
 
-        /** With what a rollout decides on. */
+        /** Creates an instance with only the fields that rollouts use. */
         public Peer(
                 String nodeId,
                 String name,
@@ -430,16 +429,16 @@ public record NodeStatus(
     }
 
     /**
-     * A masternode that was told to stop and goes on signing.
+     * A masternode that is delaying a requested shutdown and keeps signing.
      *
-     * @param lacking how many masternodes must come back before it may stop; 0 where others stop first
+     * @param lacking how many masternodes must return before it may stop; 0 if it waits for others to stop first
      */
     public record WaitingToStop(String nodeId, String name, Instant since, int lacking) {
         public WaitingToStop {
             since = requireNonNullElse(since, Instant.EPOCH);
         }
 
-        /** What it waits for; a part of a sentence. */
+        /** Describes what it is waiting for, as a sentence fragment. */
         public String reason() {
             return switch (lacking) {
                 case 0 -> "until others have stopped";

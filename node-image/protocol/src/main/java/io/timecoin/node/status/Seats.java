@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who votes and who stands by, as one node sees it (api.md, Status). Masternodes are named by node ID.
+ * One node's view of the voters and standbys (api.md, Status). Masternodes are identified by node ID.
  *
- * @param byMotion whether motions give and take seats: the chain is open and follows rule set 3
- * @param set the number of the current set of voters
+ * @param byMotion whether motions grant and revoke seats: the chain is open and follows rule set 3
+ * @param set the number of the current voter set
  * @param handover the newest set for which this node has completed the lock handover
  * @param voters empty if the node's release does not report seats
  * @param endorses the masternodes that this node's owner has endorsed, registered or not
@@ -22,7 +22,7 @@ public record Seats(
         List<Standby> standbys,
         List<String> endorses) {
 
-    /** Of a node that does not report seats. */
+    /** The default for a node that does not report seats. */
     public static final Seats UNTOLD = new Seats(false, 0, 0, List.of(), List.of(), List.of());
 
     public Seats {
@@ -36,8 +36,8 @@ public record Seats(
      *
      * @param live whether it is present and at the head
      * @param tookOver whether it was seen to approve in the current set, which it does only after its lock handover
-     * @param departing whether it has asked to leave and waits for its motion
-     * @param silentSeconds without a vote, counting only time in which this node ran and blocks came
+     * @param departing whether it has asked to leave and is waiting for its motion
+     * @param silentSeconds time without a vote, counted only while this node ran and blocks were committed
      */
     public record Voter(
             String nodeId,
@@ -48,13 +48,13 @@ public record Seats(
             long silentSeconds) {}
 
     /**
-     * A registered masternode without a seat. Only voters follow the heartbeats of standbys.
+     * A registered masternode without a seat. Only voters track the heartbeats of standbys.
      *
      * @param endorsed whether this node endorses it, or it needs no endorsement
-     * @param unseated whether it lost a seat for silence
+     * @param unseated whether it lost a seat for inactivity
      * @param atHead whether its heartbeats show that it follows the chain
-     * @param absentSeconds without a heartbeat, counted like a voter's silence
-     * @param waitsFor what keeps it from a seat, as far as this node knows; completes "waits for"
+     * @param absentSeconds time without a heartbeat, counted like {@link Voter#silentSeconds}
+     * @param waitsFor what it still needs for a seat, as far as this node knows; completes the phrase "waits for"
      */
     public record Standby(
             String nodeId,

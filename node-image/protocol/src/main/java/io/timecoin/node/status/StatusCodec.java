@@ -12,9 +12,9 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.util.List;
 
 /**
- * The JSON of a {@link NodeStatus}: its components by name and in order. Reading accepts nodes of any version. Unknown
- * fields are skipped, an unknown enum value is the enum's default, and an absent number, boolean, string, list or
- * optional is zero, false or empty.
+ * Converts a {@link NodeStatus} to and from JSON, with components by name and in order. It reads nodes of any version:
+ * unknown fields are skipped, an unknown enum value becomes the enum's default, and an absent number, boolean, string,
+ * list or optional is zero, false or empty.
  */
 public final class StatusCodec {
     private static final JsonSetter.Value EMPTY_IF_ABSENT =
@@ -33,9 +33,9 @@ public final class StatusCodec {
     private StatusCodec() {}
 
     /**
-     * Reads an answer to {@code GET /status}.
+     * Parses a response to {@code GET /status}.
      *
-     * @throws IllegalArgumentException if the text is not a JSON object or a field has another type
+     * @throws IllegalArgumentException if the text is not a JSON object or a field has the wrong type
      */
     public static NodeStatus parse(String json) {
         try {

@@ -1,11 +1,11 @@
 package io.timecoin.node.status;
 
 /**
- * What the heartbeats of the members of a tier say, since this node has started.
+ * Heartbeat statistics for the members of one tier since this node started.
  *
- * @param uptime mean share of the time with a heartbeat that enough witnesses have seen, from 0 to 1
- * @param witnesses mean number of those who have seen the newest heartbeat
- * @param belowUptime members that are up less than the tier asks for
+ * @param uptime mean share of the time covered by a sufficiently witnessed heartbeat, from 0 to 1
+ * @param witnesses mean number of witnesses of the latest heartbeat
+ * @param belowUptime number of members below the tier's expected uptime
  */
 public record TierActivity(
         String tier,

@@ -1,4 +1,4 @@
-/** What a node reports about itself: the one model that the node writes and every client reads. */
+/** Defines the status model that nodes report and all clients read. */
 @NullMarked
 package io.timecoin.node.status;
 

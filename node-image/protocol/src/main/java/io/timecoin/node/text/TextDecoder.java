@@ -8,14 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Decodes text files of people, whatever editor or shell saved them: UTF-8, and UTF-16 or UTF-32 as their first bytes
- * show (YAML 1.2, section 5.2).
+ * Decodes user-written text files as UTF-8, UTF-16 or UTF-32, detecting the encoding from the first bytes (YAML 1.2,
+ * section 5.2).
  */
 public final class TextDecoder {
-    /** What is no byte of the beginning but any. */
+    /** A wildcard that matches any byte. */
     private static final int ANY = -1;
 
-    /** An encoding and the bytes that a text in it begins with; so many of them are its byte-order mark. */
+    /** An encoding and its leading bytes, of which the first {@code markLength} are the byte-order mark. */
     private record Encoding(Charset charset, int markLength, List<Integer> beginning) {
         Encoding(Charset charset, int markLength, Integer... beginning) {
             this(charset, markLength, List.of(beginning));
@@ -35,7 +35,7 @@ public final class TextDecoder {
         }
     }
 
-    /** In this order: the mark of UTF-32 begins with that of UTF-16. Without a mark, the first character is ASCII. */
+    /** Order matters: the UTF-32 mark starts with the UTF-16 one. Without a mark, the first character must be ASCII. */
     private static final List<Encoding> ENCODINGS =
             List.of(
                     new Encoding(StandardCharsets.UTF_32BE, 4, 0, 0, 0xFE, 0xFF),
@@ -52,10 +52,10 @@ public final class TextDecoder {
     private TextDecoder() {}
 
     /**
-     * The text of a whole file, without its byte-order mark and with {@code \n} at the end of each line.
+     * Decodes a whole file, removes its byte-order mark and normalizes line endings to LF.
      *
-     * @throws IllegalArgumentException when the bytes are no such text; the message names the line and nothing of its
-     *     content, and can follow the name of the file
+     * @throws IllegalArgumentException if the bytes are not valid text; the message gives the line number but no
+     *     content, and can be appended to the file name
      */
     public static String decode(byte[] content) {
         Encoding encoding =

@@ -1,4 +1,4 @@
-/** What people write into files, as programs need it. */
+/** Decodes user-written text files. */
 @NullMarked
 package io.timecoin.node.text;
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Checks the messages of one height, each alone, and gives the checked types that {@link HeightConsensus} takes. */
+/** Verifies the consensus messages of one height, each in isolation, and wraps valid ones in {@link Verified}. */
 public final class ConsensusVerifier {
     private final HeightContext context;
     private final SignatureVerifier signatures;
@@ -22,21 +22,21 @@ public final class ConsensusVerifier {
         this.signatures = signatures;
     }
 
-    /** Checks membership, form and signature of a vote. */
+    /** Verifies that a vote is well formed and signed by a voter of this height. */
     public Verification<Verified<Vote>> verify(Vote vote) {
         return faultOf(vote)
                 .<Verification<Verified<Vote>>>map(Fault::refused)
                 .orElseGet(() -> new Verification.Ok<>(new Verified<>(vote)));
     }
 
-    /** Checks leader, form, signature and proof of lock of a proposal; not whether its block is valid. */
+    /** Verifies a proposal's leader, format, signature and proof of lock. Does not validate its block. */
     public Verification<Verified<Proposal>> verify(Proposal proposal) {
         return faultOf(proposal)
                 .<Verification<Verified<Proposal>>>map(Fault::refused)
                 .orElseGet(() -> new Verification.Ok<>(new Verified<>(proposal)));
     }
 
-    /** Checks that a quorum of the members signed the certificate's precommit. */
+    /** Verifies that a quorum of the voters signed the certificate's precommit. */
     public Verification<Verified<CommitCertificate>> verify(CommitCertificate certificate) {
         return verify(certificate, context.members().quorum());
     }
@@ -48,7 +48,7 @@ public final class ConsensusVerifier {
                 .orElseGet(() -> new Verification.Ok<>(new Verified<>(certificate)));
     }
 
-    /** Says that {@link #verify(CommitCertificate)} will be asked soon. */
+    /** Hints that {@link #verify(CommitCertificate)} will be called soon, so signatures can be checked ahead. */
     public void expect(CommitCertificate certificate) {
         Bytes precommit = signedBytes(certificate);
         for (CommitSignature signed : certificate.signatures()) {
@@ -56,7 +56,7 @@ public final class ConsensusVerifier {
         }
     }
 
-    /** Checks that so many of the members signed the precommit that one of them is honest; others may have, too. */
+    /** Verifies that enough known voters signed to include an honest one. Other signers are ignored. */
     public Verification<Verified<CommitCertificate>> verifyWitnesses(
             CommitCertificate certificate) {
         List<CommitSignature> ofMembers =
@@ -111,7 +111,7 @@ public final class ConsensusVerifier {
                 .or(() -> faultOfSignatures(certificate));
     }
 
-    /** All have signed the same precommit. */
+    /** Checks that every signer is a voter and signed the same precommit. */
     private Optional<Fault> faultOfSignatures(CommitCertificate certificate) {
         Bytes precommit = signedBytes(certificate);
         return firstFault(
@@ -152,7 +152,7 @@ public final class ConsensusVerifier {
                 : Optional.empty();
     }
 
-    /** One choice has one form, or two honest votes for it could differ; and the zero hash is nil on the wire. */
+    /** Each vote target must have one encoding, or honest votes for it could differ. The zero hash encodes nil. */
     private static Optional<Fault> faultOfUtxo(Vote vote) {
         boolean commitsBlock = vote.phase() == VoteStep.PRECOMMIT && vote.block().isPresent();
         if (!commitsBlock && !vote.utxo().equals(Hash.ZERO)) {
@@ -202,7 +202,7 @@ public final class ConsensusVerifier {
                 : fault(Refusal.BAD_SIGNATURE, "the signature of %s does not hold".formatted(key));
     }
 
-    /** Line 28: a quorum of prevotes for this block in an earlier round; line 22: none where it claims no round. */
+    /** Tendermint line 28: a prevote quorum for this block in an earlier round. Line 22: none without a valid round. */
     private Optional<Fault> faultOfJustification(Proposal proposal) {
         OptionalInt validRound = proposal.validRound();
         if (validRound.isEmpty()) {
@@ -234,7 +234,7 @@ public final class ConsensusVerifier {
                 : fault(Refusal.BAD_JUSTIFICATION, "a vote in it is for something else");
     }
 
-    /** Distinct voters bound the list by n, and only then are signatures worth the time. */
+    /** Rejects duplicate voters, which bounds the list by n, before any costly signature check. */
     private Optional<Fault> faultOfNumber(List<PublicKey> voters, int needed, Refusal tooFew) {
         int size = context.members().size();
         Set<PublicKey> distinct = new TreeSet<>(voters.subList(0, Math.min(voters.size(), size)));

@@ -5,14 +5,14 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MemberSet;
 
 /**
- * What the chain below says about a height: the same for every honest node that is to decide it.
+ * The consensus parameters of one height. They follow from the chain, so all honest nodes agree on them.
  *
- * @param chainId hash of the genesis block; signatures of one network mean nothing in another
- * @param previousHash hash of the block below
- * @param members who decides this height
+ * @param chainId hash of the genesis block, which prevents replay of signatures on another network
+ * @param previousHash hash of the parent block
+ * @param members the voters of this height
  */
 public record HeightContext(Hash chainId, long height, Hash previousHash, MemberSet members) {
-    /** Who proposes in a round. */
+    /** Returns the proposer of a round. */
     public PublicKey leader(int round) {
         return members.leader(previousHash, height, round).publicKey();
     }

@@ -1,6 +1,6 @@
 package io.timecoin.node.certificate.commit;
 
-/** What members send one another to decide a height. {@link ConsensusWire} gives each its form on the wire. */
+/** A consensus message that voters exchange to decide a height. */
 public sealed interface MemberMessage permits Proposal, Vote, CommitCertificate {
     long height();
 

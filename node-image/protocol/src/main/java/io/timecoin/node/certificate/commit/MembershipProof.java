@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Follows the masternodes of a network from those of its genesis, by the blocks that changed them: each is certified by the
- * masternodes before it. So it does not matter who shows the blocks. None can be left out: each pays exactly the
- * masternodes that the ones before it lead to, and under rule set 3 commits to their seats and set number as well.
+ * Verifies the current masternode set as a light client does: from the genesis, through the blocks that changed it.
+ * Each block is certified by the preceding set, so its source need not be trusted. No block can be omitted: each pays
+ * exactly the masternodes that earlier ones lead to, and under rule set 3 also commits to their seats and set number.
  */
 public final class MembershipProof {
     private final Genesis genesis;
@@ -22,12 +22,12 @@ public final class MembershipProof {
     private Membership members;
     private long next = 1;
 
-    /** For a chain that was never recovered. */
+    /** Creates a proof for a chain that was never recovered. */
     public MembershipProof(Genesis genesis, SignatureVerifier signatures) {
         this(genesis, signatures, List.of());
     }
 
-    /** @param recoveries the records whose survivors certify blocks in place of a quorum */
+    /** @param recoveries the accepted recoveries, whose survivors certify blocks in place of a quorum */
     public MembershipProof(
             Genesis genesis, SignatureVerifier signatures, List<RecoveryId> recoveries) {
         this.recoveries = List.copyOf(recoveries);
@@ -36,15 +36,15 @@ public final class MembershipProof {
         this.members = Membership.genesis(genesis.memberSet());
     }
 
-    /** The masternodes after the last block that was taken. */
+    /** Returns the membership after the last accepted block. */
     public Membership members() {
         return members;
     }
 
     /**
-     * Takes a block above the last one; those in between are said to change nothing.
+     * Verifies and applies a block above the last one. Skipped blocks are assumed not to change the membership.
      *
-     * @return why it proves nothing, or nothing when it is proven
+     * @return the reason for rejecting the block, or empty if it was accepted
      */
     public Optional<String> take(CertifiedBlock block) {
         if (block.height() < next) {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * A leader's signed block for a round, with what justifies it (arXiv 1807.04938, line 19).
+ * A leader's signed block proposal for a round, with its justification (arXiv 1807.04938, line 19).
  *
  * @param round from 0
- * @param validRound the earlier round in which a quorum prevoted this block, if any
- * @param justification those prevotes, so that the proposal can be checked alone; not signed over, since each
- *     is signed itself
+ * @param validRound the earlier round in which a quorum prevoted for this block, if any
+ * @param justification those prevotes, so that the proposal can be verified on its own; the proposal's signature does
+ *     not cover them, because each is signed itself
  */
 public record Proposal(
         long height,

@@ -35,7 +35,7 @@ public record RecoveryId(long height, List<Hash> seals) {
     }
 
     /**
-     * Reads the text of {@link #toString}.
+     * Parses the format of {@link #toString}.
      *
      * @throws IllegalArgumentException for any other text
      */
@@ -83,7 +83,7 @@ public record RecoveryId(long height, List<Hash> seals) {
                         signed -> signatures.verify(signed.voter(), precommit, signed.signature()));
     }
 
-    /** What a survivor signs for a block of a record; {@code utxo} is the UTXO digest after the block. */
+    /** Returns the bytes that a survivor signs for a block of a record; {@code utxo} is the UTXO digest after it. */
     public static Bytes precommit(Hash chainId, long height, Hash block, Hash utxo) {
         return SignedBytes.vote(
                 chainId, height, ROUND, VoteStep.PRECOMMIT, Optional.of(block), utxo);

@@ -1,21 +1,21 @@
 package io.timecoin.node.certificate.commit;
 
-/** Why a message of consensus is refused. */
+/** The reason for rejecting a consensus message. */
 public enum Refusal {
-    /** It is for another height than the verifier's. Not a fault: the sender may be ahead or behind. */
+    /** The message is for another height. This is not misbehaviour: the sender may be ahead or behind. */
     OTHER_HEIGHT,
     /** A field is outside its range, or a list is too long or repeats a voter. */
     MALFORMED,
-    /** The signer is no member of this height. */
+    /** The signer is not a voter at this height. */
     NOT_A_MEMBER,
-    /** The proposer does not lead that round. */
+    /** The proposer is not the leader of that round. */
     NOT_THE_LEADER,
-    /** The block does not continue the chain. */
+    /** The block does not extend the chain. */
     WRONG_BLOCK,
-    /** A signature was not made by its key over this content. */
+    /** A signature is invalid. */
     BAD_SIGNATURE,
-    /** The proof of lock does not hold. */
+    /** The proof of lock is invalid. */
     BAD_JUSTIFICATION,
-    /** Fewer signatures than the quorum. */
+    /** The certificate has fewer signatures than the quorum. */
     NO_QUORUM
 }

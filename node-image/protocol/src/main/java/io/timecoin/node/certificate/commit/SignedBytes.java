@@ -10,22 +10,22 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What a signature covers (consensus.md, Blocks): a domain text, the chain id, height, round, phase and hash. The
- * domain and the chain id keep a signature from meaning anything as another message or on another network.
+ * Builds the bytes that votes and proposals sign (consensus.md, Blocks): a domain tag, the chain ID, height, round,
+ * step and hash. The tag and the chain ID prevent replay as another message type or on another network.
  *
- * <p>Signed is the SHA-256 of these fields, so every message to sign has 32 bytes.
+ * <p>The signed message is the SHA-256 of these fields, so it is always 32 bytes long.
  */
 public final class SignedBytes {
     private static final Bytes PREVOTE_DOMAIN = Bytes.utf8("TIME consensus/1 prevote\n");
     private static final Bytes PRECOMMIT_DOMAIN = Bytes.utf8("TIME consensus/1 precommit\n");
     private static final Bytes PROPOSAL_DOMAIN = Bytes.utf8("TIME consensus/1 proposal\n");
 
-    /** Stands for "no valid round", as −1 does in the pseudo-code. */
+    /** Encodes "no valid round", as −1 does in the Tendermint pseudocode. */
     public static final int NO_ROUND = -1;
 
     private SignedBytes() {}
 
-    /** Of a vote; nil has the zero hash. A precommit binds the state after the block too. */
+    /** Returns the bytes to sign for a vote. Nil is the zero hash. A precommit also covers the UTXO digest. */
     public static Bytes vote(
             Hash chainId, long height, int round, VoteStep phase, Optional<Hash> block, Hash utxo) {
         return Sha256.hash(
@@ -46,8 +46,8 @@ public final class SignedBytes {
     }
 
     /**
-     * Of a proposal. It binds the whole block: its hash covers the header only, and a peer could pass on a good
-     * proposal with another body.
+     * Returns the bytes to sign for a proposal. They cover the whole block, because the block hash covers only the
+     * header and a peer could relay a valid proposal with another body.
      */
     public static Bytes proposal(
             Hash chainId, long height, int round, Block block, OptionalInt validRound) {

@@ -1,14 +1,14 @@
 package io.timecoin.node.certificate.commit;
 
-/** What checking a message of another node gave. A fault of a peer is a value, never an exception. */
+/** The result of verifying a peer's message. An invalid message yields a value, never an exception. */
 public sealed interface Verification<T> {
-    /** The message holds; the checked type says so from here on. */
+    /** The message is valid. */
     record Ok<T>(T value) implements Verification<T> {}
 
     /**
-     * The message is not to be used.
+     * The message is invalid and must not be used.
      *
-     * @param sentence what was wrong with it, for logs
+     * @param sentence the error message, for logs
      */
     record Refused<T>(Refusal reason, String sentence) implements Verification<T> {}
 }

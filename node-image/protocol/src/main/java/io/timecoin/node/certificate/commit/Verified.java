@@ -1,9 +1,9 @@
 package io.timecoin.node.certificate.commit;
 
 /**
- * What another node has signed and {@link ConsensusVerifier} has found good. A vote is by a member
- * of its height, a proposal by the leader of its round and with the proof of the lock that it claims, and a certificate
- * holds good precommits of a quorum.
+ * A consensus message that has passed {@link ConsensusVerifier}. A vote comes from a voter of its height, a proposal
+ * comes from the leader of its round and has a valid proof of any lock it claims, and a certificate holds valid
+ * precommits from a quorum.
  */
 public final class Verified<T> {
     private final T message;
@@ -12,7 +12,7 @@ public final class Verified<T> {
         this.message = message;
     }
 
-    /** Skips verification: only for what this node has signed itself, or has verified before it stored it. */
+    /** Skips verification. Use only for messages that this node signed, or verified before storing them. */
     public static <T> Verified<T> trusted(T message) {
         return new Verified<>(message);
     }

@@ -21,7 +21,7 @@ public record Vote(
         PublicKey voter,
         Signature signature)
         implements MemberMessage {
-    /** What the vote is for, without who signed it. */
+    /** Returns the target of the vote, independent of the voter. */
     public VoteTarget choice() {
         return new VoteTarget(block, utxo);
     }

@@ -3,7 +3,7 @@ package io.timecoin.node.certificate.commit;
 import io.timecoin.node.crypto.Hash;
 import java.util.Optional;
 
-/** What votes are counted for: a block with the state after it, or nil. Only equal choices add up. */
+/** The value that a vote is for: a block with its resulting UTXO digest, or nil. Votes are tallied per target. */
 public record VoteTarget(Optional<Hash> block, Hash utxo) {
     public static final VoteTarget NIL = new VoteTarget(Optional.empty(), Hash.ZERO);
 

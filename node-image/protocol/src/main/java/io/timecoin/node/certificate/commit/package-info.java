@@ -1,4 +1,4 @@
-/** Votes, proposals and commit certificates of blocks, and what verifies them. */
+/** Defines votes, proposals and commit certificates, and verifies them. */
 @NullMarked
 package io.timecoin.node.certificate.commit;
 

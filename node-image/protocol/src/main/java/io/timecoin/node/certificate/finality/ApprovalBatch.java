@@ -10,20 +10,20 @@ import io.timecoin.node.crypto.Signer;
 import java.util.List;
 
 /**
- * A masternode's approval of transactions, with one signature for all (consensus.md, Finality).
+ * A masternode's approval of several transactions under one signature (consensus.md, Finality).
  *
- * @param set number of the set of masternodes that it is given in; it counts in no other
- * @param tree over the transactions; the signature covers its root
+ * @param set number of the voter set; the approval is valid only in that set
+ * @param tree the Merkle tree of the transactions; the signature covers its root
  */
 public record ApprovalBatch(long set, ApprovalTree tree, PublicKey voter, Signature signature) {
-    /** More are approved by several batches. */
+    /** Maximum number of transactions in one batch. */
     public static final int MAX_TRANSACTIONS = 1 << MerklePath.MAX_STEPS;
 
     private static final Bytes DOMAIN = Bytes.utf8("TIME approval/1\n");
 
-    /** One transaction's place in a batch. */
+    /** One transaction's position in a batch. */
     public record Entry(ApprovalBatch batch, int index) {
-        /** The approval of this transaction alone. */
+        /** Returns the standalone approval of this transaction. */
         public Approval approval() {
             return new Approval(batch.voter(), batch.signature(), batch.tree().path(index));
         }
@@ -34,19 +34,19 @@ public record ApprovalBatch(long set, ApprovalTree tree, PublicKey voter, Signat
         this(set, new ApprovalTree(txids), voter, signature);
     }
 
-    /** The transactions that are approved. */
+    /** Returns the IDs of the approved transactions. */
     public List<Hash> txids() {
         return tree.txids();
     }
 
-    /** Approves transactions. Whoever calls this has written down what it locks. */
+    /** Signs a batch of approvals. The caller must persist the input locks before it sends the batch. */
     public static ApprovalBatch sign(Hash chainId, long set, List<Hash> txids, Signer signer) {
         ApprovalTree tree = new ApprovalTree(txids);
         Bytes message = signedBytes(chainId, set, tree.root());
         return new ApprovalBatch(set, tree, signer.publicKey(), signer.sign(message));
     }
 
-    /** SHA-256 of a domain text, the chain id, the number of the set and the root over the transactions. */
+    /** Returns the SHA-256 of a domain tag, the chain ID, the set number and the Merkle root. */
     public static Bytes signedBytes(Hash chainId, long set, Hash root) {
         return Sha256.hash(DOMAIN, chainId.bytes(), LittleEndian.u64(set), root.bytes()).bytes();
     }

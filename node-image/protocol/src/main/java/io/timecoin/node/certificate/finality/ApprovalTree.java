@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The Merkle tree over the transactions that a masternode approves with one signature (consensus.md, Finality). Leaves
- * and nodes are hashed apart, and a node without a sibling goes up as it is, so no other list has the same root.
+ * The Merkle tree over the transactions of an approval batch (consensus.md, Finality). Leaves and inner nodes are
+ * domain-separated, and a node without a sibling is promoted unchanged, so no other list has the same root.
  */
 public final class ApprovalTree {
     private static final Bytes LEAF = Bytes.of((byte) 0);
@@ -16,7 +16,7 @@ public final class ApprovalTree {
 
     private final List<Hash> txids;
 
-    /** From the leaves up to the root alone. */
+    /** The levels of the tree, from the leaves to the root. */
     private final List<List<Hash>> levels = new ArrayList<>();
 
     /** @param txids 1 to {@link ApprovalBatch#MAX_TRANSACTIONS} */
@@ -38,7 +38,7 @@ public final class ApprovalTree {
         }
     }
 
-    /** Its transactions, from the left. */
+    /** Returns the transaction IDs in leaf order. */
     List<Hash> txids() {
         return txids;
     }
@@ -47,7 +47,7 @@ public final class ApprovalTree {
         return levels.getLast().getFirst();
     }
 
-    /** What leads from the leaf of an index to the root. */
+    /** Returns the Merkle path from the leaf at an index to the root. */
     MerklePath path(int index) {
         List<MerklePath.Step> steps = new ArrayList<>(levels.size());
         int at = index;

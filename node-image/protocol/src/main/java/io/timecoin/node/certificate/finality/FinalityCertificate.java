@@ -9,10 +9,10 @@ import io.timecoin.node.crypto.Signature;
 import java.util.List;
 
 /**
- * The proof that a transaction is final: approvals of a quorum of one set of masternodes (consensus.md, Finality).
- * Anyone can check it who knows the network's id and the members of the set.
+ * Proves that a transaction is final: approvals from a quorum of one voter set (consensus.md, Finality). Anyone who
+ * knows the chain ID and the members of the set can verify it.
  *
- * @param set number of the set; 0 is that of the genesis
+ * @param set number of the voter set; the genesis set is 0
  */
 public record FinalityCertificate(Hash txid, long set, List<Approval> approvals) {
     private static final int LEAST_STEP_BYTES = 1 + Hash.LENGTH;
@@ -23,16 +23,16 @@ public record FinalityCertificate(Hash txid, long set, List<Approval> approvals)
         approvals = List.copyOf(approvals);
     }
 
-    /** The binary form, in the manner of protocol.md, Types. */
+    /** Serializes the certificate with the encoding of protocol.md, Types. */
     public Bytes toBytes() {
         BincodeWriter out = new BincodeWriter().raw(txid.bytes()).u64(set);
         return out.list(approvals, approval -> write(out, approval)).toBytes();
     }
 
     /**
-     * Reads what {@link #toBytes} wrote.
+     * Deserializes the output of {@link #toBytes}.
      *
-     * @throws io.timecoin.node.chain.BincodeException for anything else
+     * @throws io.timecoin.node.chain.BincodeException if the input is malformed
      */
     public static FinalityCertificate fromBytes(Bytes image) {
         BincodeReader in = new BincodeReader(image);

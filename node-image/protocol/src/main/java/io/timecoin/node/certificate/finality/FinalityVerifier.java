@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks approvals and certificates of one set of masternodes.
+ * Verifies the approvals, finality certificates and lock reports of one voter set.
  *
- * @param set number of the set
+ * @param set number of the voter set
  */
 public record FinalityVerifier(
         Hash chainId, long set, MemberSet members, SignatureVerifier signatures) {
-    /** What is wrong with a batch, or nothing when a member of the set signed it. */
+    /** Returns why a batch is invalid, or empty if a voter of the set signed it. */
     public Optional<String> faultOf(ApprovalBatch batch) {
         if (batch.set() != set) {
             return Optional.of("approvals in the set %d, not %d".formatted(batch.set(), set));
@@ -25,7 +25,7 @@ public record FinalityVerifier(
         return faultOf(batch.voter(), batch.tree().root(), batch.signature());
     }
 
-    /** What is wrong with a certificate, or nothing when a quorum of the set approved its transaction. */
+    /** Returns why a certificate is invalid, or empty if a quorum of the set approved its transaction. */
     public Optional<String> faultOf(FinalityCertificate certificate) {
         if (certificate.set() != set) {
             return Optional.of(
@@ -53,7 +53,7 @@ public record FinalityVerifier(
                                 .formatted(voters.size(), members.quorum()));
     }
 
-    /** What is wrong with a part of a lock report, or nothing when a member of the set signed it. */
+    /** Returns why a part of a lock report is invalid, or empty if a voter of the set signed it. */
     public Optional<String> faultOf(LockReport report) {
         if (report.set() != set) {
             return Optional.of("locks in the set %d, not %d".formatted(report.set(), set));

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a masternode has approved in a set that is over and that is in no block yet (consensus.md, Finality): with it
- * the masternode says that it approves nothing more in that set. Long reports come in parts, each signed.
+ * Lists the unconfirmed transactions that a masternode approved in a voter set that has ended (consensus.md, Finality).
+ * By signing it, the masternode promises to approve nothing more in that set. Long reports are split into signed parts.
  *
- * @param set number of the set that is over
- * @param whole hash of all transactions of the report: parts of one report have the same
+ * @param set number of the voter set that has ended
+ * @param whole hash of all transaction IDs of the report, the same in every part
  * @param part from 0
- * @param txids at most {@link #MAX_TRANSACTIONS}; none where nothing is locked
- * @param takenOver signed where the masternode has taken over the locks of the set, so that its report has those of all
+ * @param txids at most {@link #MAX_TRANSACTIONS}; empty if nothing is locked
+ * @param takenOver present if the masternode completed the set's lock handover, so that its report covers all voters
  */
 public record LockReport(
         long set,
@@ -30,10 +30,10 @@ public record LockReport(
         PublicKey voter,
         Signature signature,
         Optional<Signature> takenOver) {
-    /** Transactions of one part. */
+    /** Maximum number of transactions in one part. */
     public static final int MAX_TRANSACTIONS = ApprovalBatch.MAX_TRANSACTIONS;
 
-    /** Parts of the longest report: a pool of locked transactions, and as many that were given up. */
+    /** Maximum number of parts: enough for a full mempool of locked transactions and as many abandoned ones. */
     public static final int MAX_PARTS = 128;
 
     private static final Bytes DOMAIN = Bytes.utf8("TIME lock report/1\n");
@@ -52,9 +52,9 @@ public record LockReport(
     }
 
     /**
-     * All parts of a report; the caller approves nothing more in the set.
+     * Signs all parts of a report. The caller must not approve anything more in the set.
      *
-     * @param takenOver whether the caller has taken over the locks of the set
+     * @param takenOver whether the caller has completed the lock handover for the set
      */
     public static List<LockReport> sign(
             Hash chainId, long set, List<Hash> txids, boolean takenOver, Signer signer) {
@@ -85,12 +85,12 @@ public record LockReport(
         return reports;
     }
 
-    /** What the masternode signs. */
+    /** Returns the bytes that {@link #signature} covers. */
     public Bytes signedBytes(Hash chainId) {
         return signedBytes(chainId, set, whole, part, parts, txids);
     }
 
-    /** What the masternode signs for {@link #takenOver}. */
+    /** Returns the bytes that {@link #takenOver} covers. */
     public Bytes takenOverBytes(Hash chainId) {
         return takenOverBytes(chainId, set, whole);
     }

@@ -4,18 +4,18 @@ import io.timecoin.node.crypto.Hash;
 import java.util.List;
 
 /**
- * What leads from one transaction to the root that a signature covers.
+ * A Merkle proof from one transaction to the signed root of its approval batch.
  *
- * @param steps from the leaf up
+ * @param steps from the leaf to the root
  */
 public record MerklePath(List<Step> steps) {
-    /** Steps of the longest path: a batch has at most {@link ApprovalBatch#MAX_TRANSACTIONS} leaves. */
+    /** Maximum path length: a batch has at most {@link ApprovalBatch#MAX_TRANSACTIONS} leaves. */
     public static final int MAX_STEPS = 10;
 
     /**
-     * One level.
+     * One level of the path.
      *
-     * @param left whether the sibling stands on the left
+     * @param left whether the sibling is the left child
      */
     public record Step(boolean left, Hash sibling) {}
 
@@ -23,7 +23,7 @@ public record MerklePath(List<Step> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** The root above a transaction. */
+    /** Computes the root that this path yields for a transaction. */
     Hash root(Hash txid) {
         Hash at = ApprovalTree.leaf(txid);
         for (Step step : steps) {

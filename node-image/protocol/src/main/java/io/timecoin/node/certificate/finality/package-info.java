@@ -1,4 +1,4 @@
-/** Approvals, lock reports and finality certificates of payments, and what verifies them. */
+/** Defines approvals, lock reports and finality certificates of payments, and verifies them. */
 @NullMarked
 package io.timecoin.node.certificate.finality;
 

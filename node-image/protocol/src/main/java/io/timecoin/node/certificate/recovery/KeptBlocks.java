@@ -15,12 +15,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the blocks above the survivors' highest head that somebody may have committed. A recovery keeps them unchanged. */
+/** Finds blocks above the survivors' highest head that a lost node may have committed. A recovery keeps them. */
 record KeptBlocks(Genesis genesis, Statement highest, SignatureVerifier signatures) {
 
     /**
-     * The blocks of an earlier record, which a survivor that was lost since may have completed. Without one, the block
-     * with the prevote quorum of the highest round: if a quorum committed a block, no later round prevoted another.
+     * Returns the blocks of an earlier record, which a since-lost survivor may have completed. Otherwise returns the
+     * block with the latest prevote quorum: if a quorum committed a block, no later round prevoted for another.
      */
     List<Block> of(List<Statement> statements) {
         Optional<Statement.Prevoted> prevoted = prevoted(statements);
@@ -33,7 +33,7 @@ record KeptBlocks(Genesis genesis, Statement highest, SignatureVerifier signatur
                 .orElseGet(() -> prevoted.map(Statement.Prevoted::block).stream().toList());
     }
 
-    /** One faulty survivor must not be able to make blocks up: the record needs a statement of every survivor, and is verified. */
+    /** Verifies an earlier record against all its statements, so that one faulty survivor cannot forge blocks. */
     private List<Block> aboveHead(RecoveryRecord record, Optional<Statement.Prevoted> prevoted) {
         RecoveryPlan earlier = record.plan(genesis, signatures);
         List<Statement> stated =

@@ -24,12 +24,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * How the survivors' statements continue the chain, and what is at risk (consensus.md, Recovery). The same statements
- * give the same plan everywhere.
+ * Describes how a recovery continues the chain and what it puts at risk (consensus.md, Recovery). The plan is a
+ * deterministic function of the survivors' statements.
  *
  * @param survivors the authors of the statements, sorted
  * @param head the highest committed block of any survivor
- * @param blocks what the survivors certify above the head: {@link #keptBlocks()}, then the recovery block
+ * @param blocks the blocks that the survivors certify above the head: {@link #keptBlocks()}, then the recovery block
  * @param membership after the recovery block
  * @param lost the voters that the recovery block deregisters
  * @param shortfalls the sets with too few survivors; if there is one, blocks and final payments may be lost
@@ -63,16 +63,16 @@ public record RecoveryPlan(
     public record Shortfall(long set, int voters, int survivors, int needed) {}
 
     /**
-     * The plan of statements, which may be unsigned for a dry run.
+     * Derives the plan from statements, which may be unsigned for a dry run.
      *
-     * @throws RecoveryRefused if they do not fit together
+     * @throws RecoveryRefused if the statements are inconsistent
      */
     public static RecoveryPlan of(
             Genesis genesis, List<Statement> statements, SignatureVerifier signatures) {
         return new RecoveryPlanner(genesis, statements).plan(signatures);
     }
 
-    /** What owners configure to accept this recovery. */
+    /** Returns the ID that owners configure to accept this recovery. */
     public RecoveryId id() {
         return new RecoveryId(
                 blocks.getLast().height(),
@@ -110,7 +110,7 @@ public record RecoveryPlan(
                 .toList();
     }
 
-    /** The txids of rival spends that no survivor's certificate decides. Their coins freeze until one is shown. */
+    /** The txids of conflicting spends without a known certificate. Their coins stay frozen until one appears. */
     public List<Hash> contested() {
         Map<OutPoint, List<Statement.Locked>> spenders = new TreeMap<>();
         for (Statement.Locked lock : locks) {

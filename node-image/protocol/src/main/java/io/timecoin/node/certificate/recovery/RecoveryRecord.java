@@ -12,16 +12,16 @@ import java.util.Optional;
 
 /** The statements of all survivors. They determine how the chain continues; see {@link #plan}. */
 public final class RecoveryRecord {
-    /** Longest binary form: a full mempool and a full block, with the numbers by which 100 survivors name them. */
+    /** Maximum serialized size: a full mempool and a full block, plus back-references from 100 survivors. */
     public static final int MAX_BYTES = 128 << 20;
 
-    /** Earlier records that verifying one may take. Each stands for a survivor that was lost, or a withdrawn statement. */
+    /** Maximum number of nested earlier records. Each results from a lost survivor or a withdrawn statement. */
     static final int MAX_ENCLOSED = 100;
 
     private final List<SignedStatement> statements;
     private final int enclosed;
 
-    /** Every statement may enclose the same earlier record, so comparing them part by part would take exponential time. */
+    /** Cached for equals: all statements may enclose the same record, so a deep comparison takes exponential time. */
     private Optional<Hash> digest = Optional.empty();
 
     /** @throws IllegalArgumentException if they enclose too many earlier records */
@@ -48,13 +48,13 @@ public final class RecoveryRecord {
     }
 
     /**
-     * Verifies the statements and derives what they lead to.
+     * Verifies the statements and derives the recovery plan.
      *
-     * @throws RecoveryRefused if a signature is invalid or the statements do not fit together
+     * @throws RecoveryRefused if a signature is invalid or the statements are inconsistent
      */
     public RecoveryPlan plan(Genesis genesis, SignatureVerifier signatures) {
         List<Statement> unsigned = statements.stream().map(SignedStatement::statement).toList();
-        // First, so that thousands of copies of a statement cost no signature check.
+        // Checked first, so that thousands of copies of a statement cost no signature checks.
         RecoveryPlanner.requireOneFromEachAuthor(unsigned);
         Hash chainId = genesis.hash();
         for (SignedStatement signed : statements) {
@@ -67,15 +67,15 @@ public final class RecoveryRecord {
         return RecoveryPlan.of(genesis, unsigned, signatures);
     }
 
-    /** The binary form, in the manner of protocol.md, Types. */
+    /** Serializes the record with the encoding of protocol.md, Types. */
     public Bytes toBytes() {
         return StatementCodec.write(out -> out.record(this));
     }
 
     /**
-     * Reads what {@link #toBytes} wrote.
+     * Deserializes the output of {@link #toBytes}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the input is malformed
      */
     public static RecoveryRecord fromBytes(Bytes image) {
         return StatementCodec.read(image, StatementCodec.Reader::record);

@@ -1,6 +1,6 @@
 package io.timecoin.node.certificate.recovery;
 
-/** Statements or signatures do not make a recovery. The message says why, for the user. */
+/** Thrown when statements or signatures do not form a valid recovery. The message is meant for the user. */
 public final class RecoveryRefused extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 

@@ -26,7 +26,7 @@ public record RecoverySignature(PublicKey signer, List<Precommit> precommits) {
      */
     public record Precommit(Hash utxo, Signature signature) {}
 
-    /** The binary form, in the manner of protocol.md, Types. */
+    /** Serializes the signature with the encoding of protocol.md, Types. */
     public Bytes toBytes() {
         BincodeWriter out = new BincodeWriter().raw(signer.bytes());
         return out.list(
@@ -36,9 +36,9 @@ public record RecoverySignature(PublicKey signer, List<Precommit> precommits) {
     }
 
     /**
-     * Reads what {@link #toBytes} wrote.
+     * Deserializes the output of {@link #toBytes}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the input is malformed
      */
     public static RecoverySignature fromBytes(Bytes image) {
         BincodeReader in = new BincodeReader(image);

@@ -5,7 +5,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
 
-/** A statement whose author has stopped voting and approving. */
+/** A signed recovery statement. By signing it, the author commits to stop voting and approving. */
 public record SignedStatement(Statement statement, Signature signature) {
 
     /** Whether the statement's author signed it for this chain. */
@@ -13,15 +13,15 @@ public record SignedStatement(Statement statement, Signature signature) {
         return signatures.verify(statement.author(), statement.signedBytes(chainId), signature);
     }
 
-    /** The binary form, in the manner of protocol.md, Types. */
+    /** Serializes the signed statement with the encoding of protocol.md, Types. */
     public Bytes toBytes() {
         return StatementCodec.write(out -> out.signed(this));
     }
 
     /**
-     * Reads what {@link #toBytes} wrote.
+     * Deserializes the output of {@link #toBytes}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the input is malformed
      */
     public static SignedStatement fromBytes(Bytes image) {
         return StatementCodec.read(image, StatementCodec.Reader::signed);

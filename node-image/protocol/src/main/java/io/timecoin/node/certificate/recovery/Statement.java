@@ -18,16 +18,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What one survivor knows of a halted chain (consensus.md, Recovery).
+ * One survivor's view of a halted chain, used as input to a recovery (consensus.md, Recovery).
  *
  * @param survivors the nodes that recover together, including the author
  * @param intact whether the author's store holds everything that its key has signed
  * @param head the author's highest committed block
  * @param membership after that block
  * @param prevoted the block above the head for which the author last saw a quorum of prevotes
- * @param signedRecord the record that the author has signed, while some of its blocks lie above the head
- * @param handover number of the newest set for which the author has taken over the locks
- * @param locks the payments that the author has locked and that are in no block
+ * @param signedRecord the record that the author has signed, while some of its blocks are above the head
+ * @param handover number of the newest set for which the author has completed the lock handover
+ * @param locks the unconfirmed payments that the author has locked
  */
 public record Statement(
         PublicKey author,
@@ -66,7 +66,7 @@ public record Statement(
         return head.height();
     }
 
-    /** Signs it. The author must have stopped voting and approving, durably, before the result leaves it. */
+    /** Signs the statement. The author must durably stop voting and approving before it releases the result. */
     public SignedStatement sign(Hash chainId, Signer signer) {
         return new SignedStatement(this, signer.sign(signedBytes(chainId)));
     }
@@ -75,15 +75,15 @@ public record Statement(
         return Sha256.hash(DOMAIN, chainId.bytes(), toBytes()).bytes();
     }
 
-    /** The binary form, in the manner of protocol.md, Types. */
+    /** Serializes the statement with the encoding of protocol.md, Types. */
     public Bytes toBytes() {
         return StatementCodec.write(out -> out.statement(this));
     }
 
     /**
-     * Reads what {@link #toBytes} wrote.
+     * Deserializes the output of {@link #toBytes}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the input is malformed
      */
     public static Statement fromBytes(Bytes image) {
         return StatementCodec.read(image, StatementCodec.Reader::statement);

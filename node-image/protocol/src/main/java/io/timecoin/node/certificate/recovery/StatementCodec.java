@@ -21,12 +21,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The binary form of statements and records, in the manner of protocol.md, Types. Survivors mostly state the same
- * payments, block and earlier record. Each is written once and then named by its number, so a record is little larger
+ * Serializes statements and records with the encoding of protocol.md, Types. Survivors mostly report the same payments,
+ * block and earlier record. Each is written once and then referenced by number, so a record is only slightly larger
  * than its largest statement.
  */
 final class StatementCodec {
-    /** In place of a number: the part itself follows. */
+    /** Replaces a back-reference when the value itself follows. */
     private static final int NEW = 0;
 
     private StatementCodec() {}
