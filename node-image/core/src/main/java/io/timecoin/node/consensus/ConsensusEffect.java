@@ -9,45 +9,45 @@ import io.timecoin.node.evidence.Evidence;
 import java.time.Duration;
 import java.util.List;
 
-/** What {@link HeightConsensus} asks to be done, in this order. */
+/** An effect that {@link HeightConsensus} asks its caller to perform, in order. */
 public sealed interface ConsensusEffect {
-    /** Write the record and sync it before any later effect of the list: it holds what they send. */
+    /** Writes and syncs the record before any later effect, because it holds the messages that they send. */
     record Persist(ConsensusRecord record) implements ConsensusEffect {}
 
-    /** Send to every peer that takes part in consensus. */
+    /** Sends the message to every peer that supports consensus. */
     record Broadcast(MemberMessage message) implements ConsensusEffect {}
 
-    /** Send to one masternode, if it is connected. */
+    /** Sends the message to one masternode, if it is connected. */
     record Send(PublicKey to, MemberMessage message) implements ConsensusEffect {}
 
-    /** Give {@link ConsensusEvent.TimeoutFired} after this time. */
+    /** Delivers {@link ConsensusEvent.TimeoutFired} after this time. */
     record Arm(ConsensusTimeout timeout, Duration after) implements ConsensusEffect {}
 
-    /** This node leads the round: build a block and give {@link ConsensusEvent.BlockBuilt}. */
+    /** Builds a block, because this node leads the round, and delivers {@link ConsensusEvent.BlockBuilt}. */
     record BuildBlock(int round) implements ConsensusEffect {}
 
-    /** Check the block against the chain below and give {@link ConsensusEvent.BlockChecked}. */
+    /** Validates the block against the chain and delivers {@link ConsensusEvent.BlockChecked}. */
     record CheckBlock(Block block) implements ConsensusEffect {}
 
-    /** Others vote for a block that this node lacks: ask them for it. Repeated until it is there. */
+    /** Requests a missing block from the voters that voted for it. Repeated until the block arrives. */
     record RequestBlock(Hash block, List<PublicKey> from) implements ConsensusEffect {
         public RequestBlock {
             from = List.copyOf(from);
         }
     }
 
-    /** The height is decided, once and for ever. */
+    /** The height is decided. This is final and occurs once. */
     record Decided(Block block, CommitCertificate certificate) implements ConsensusEffect {}
 
-    /** More precommits for the decided block: replaces the stored certificate. */
+    /** Replaces the stored certificate with one that has more precommits for the decided block. */
     record CertificateGrown(CommitCertificate certificate) implements ConsensusEffect {}
 
-    /** A member signed two different messages where it may sign one. */
+    /** A voter has double-signed. */
     record FoundEvidence(Evidence evidence) implements ConsensusEffect {}
 
     /**
-     * Something that cannot happen with fewer than n/3 faulty members and a sound store (consensus.md, Faults). This
-     * height signs nothing more: keep everything, stop being ready, say it loudly.
+     * Reports a state that is impossible with fewer than n/3 faulty voters and an intact store (consensus.md, Faults).
+     * The node must stop signing, keep its data, become unready and report the error.
      */
     record Halted(String sentence) implements ConsensusEffect {}
 }

@@ -7,9 +7,9 @@ import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Hash;
 
-/** What {@link HeightConsensus} takes. Messages are of its height; others wait outside. */
+/** An input to {@link HeightConsensus}. Messages must be for its height; the caller buffers others. */
 public sealed interface ConsensusEvent {
-    /** The local clock says that the height may start. */
+    /** The slot of the height has opened by the local clock. */
     record SlotOpened() implements ConsensusEvent {}
 
     record ProposalReceived(Verified<Proposal> proposal) implements ConsensusEvent {}
@@ -20,15 +20,15 @@ public sealed interface ConsensusEvent {
 
     record TimeoutFired(ConsensusTimeout timeout) implements ConsensusEvent {}
 
-    /** The leader of this round cannot propose as far as this node knows, so waiting for it would only cost time. */
+    /** The leader of this round appears unable to propose, so waiting for it would only cost time. */
     record LeaderAbsent(int round) implements ConsensusEvent {}
 
-    /** Answers {@link ConsensusEffect.BuildBlock}. Ignored where the round has passed. */
+    /** Answers {@link ConsensusEffect.BuildBlock}. Ignored if the round has passed. */
     record BlockBuilt(Block block) implements ConsensusEvent {}
 
     /** Answers {@link ConsensusEffect.CheckBlock}. */
     record BlockChecked(Hash block, Validity validity) implements ConsensusEvent {}
 
-    /** Answers {@link ConsensusEffect.RequestBlock}; a proposal with the block does so too. Others are ignored. */
+    /** Answers {@link ConsensusEffect.RequestBlock}, as does a proposal. Unrequested blocks are ignored. */
     record BlockFetched(Block block) implements ConsensusEvent {}
 }

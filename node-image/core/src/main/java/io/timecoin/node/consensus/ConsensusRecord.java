@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node must know after a crash to go on with a height without signing anything twice (consensus.md, Blocks). It
- * is synced before the messages in it are sent.
+ * The state that a node needs to resume a height after a crash without double-signing (consensus.md, Blocks). It is
+ * synced before the messages in it are sent.
  *
- * @param locked of the pseudo-code: lockedRound and lockedValue
- * @param valid of the pseudo-code: validRound and validValue
- * @param entry the votes that brought the node into this round; they are sent again with its own messages
- * @param proposals own, of the last two rounds
- * @param votes own, of the last two rounds
+ * @param locked Tendermint's lockedRound and lockedValue
+ * @param valid Tendermint's validRound and validValue
+ * @param entry the votes that moved the node into this round; they are resent with its own messages
+ * @param proposals this node's proposals of the last two rounds
+ * @param votes this node's votes of the last two rounds
  */
 public record ConsensusRecord(
         long height,
@@ -47,7 +47,7 @@ public record ConsensusRecord(
         }
     }
 
-    /** What reading a stored record gave. */
+    /** The result of reading a stored record. */
     public sealed interface Reading {
         record Restored(ConsensusRecord record) implements Reading {}
 
@@ -55,7 +55,7 @@ public record ConsensusRecord(
         record Corrupt(String sentence) implements Reading {}
     }
 
-    /** The stored form. */
+    /** Returns the stored form. */
     public Bytes toBytes() {
         return ConsensusRecordCodec.write(this);
     }

@@ -23,11 +23,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/** The stored form of a {@link ConsensusRecord}: a version, the fields, and the SHA-256 of all before it. */
+/** Encodes and decodes a stored {@link ConsensusRecord}: a version, the fields, and a SHA-256 checksum of both. */
 final class ConsensusRecordCodec {
     private static final int VERSION = 1;
 
-    /** Lists are of votes and proposals, which take more; it bounds what a damaged length can set aside. */
+    /** A lower bound on the size of a list element, which limits the allocation that a corrupt length can cause. */
     private static final int LEAST_ELEMENT_BYTES = Hash.LENGTH;
 
     private ConsensusRecordCodec() {}

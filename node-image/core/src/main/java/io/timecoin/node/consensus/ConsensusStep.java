@@ -1,6 +1,6 @@
 package io.timecoin.node.consensus;
 
-/** Where a node stands in a height, in the order in which a round passes. */
+/** The step of a node within a height, in the order in which a round proceeds. */
 public enum ConsensusStep {
     /** The slot is not open. */
     IDLE("Idle"),
@@ -19,7 +19,7 @@ public enum ConsensusStep {
         this.displayName = displayName;
     }
 
-    /** The name that operators see. */
+    /** Returns the name shown in the node's status. */
     public String displayName() {
         return displayName;
     }

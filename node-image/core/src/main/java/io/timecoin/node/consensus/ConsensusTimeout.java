@@ -1,12 +1,12 @@
 package io.timecoin.node.consensus;
 
 /**
- * A timer of a height. Timers are never cancelled: one that fires too late finds another round or step and does nothing.
+ * A consensus timer. Timers are never cancelled: a stale one finds another round or step and does nothing.
  *
- * @param round of the step that it ends; 0 for {@link Kind#RESEND}
+ * @param round the round of the step that it ends; 0 for {@link Kind#RESEND}
  */
 public record ConsensusTimeout(long height, int round, Kind kind) {
-    /** What the node waits for. */
+    /** The event that the node is waiting for. */
     public enum Kind {
         /** A proposal (line 21). */
         PROPOSE,
@@ -14,7 +14,7 @@ public record ConsensusTimeout(long height, int round, Kind kind) {
         PREVOTE,
         /** Precommits that agree (line 48). */
         PRECOMMIT,
-        /** The next resend of own messages. */
+        /** The next resend of this node's messages. */
         RESEND
     }
 }

@@ -2,9 +2,5 @@ package io.timecoin.node.consensus;
 
 import io.timecoin.node.crypto.PublicKey;
 
-/**
- * Where a height stands, for operators.
- *
- * @param leader of this round
- */
+/** The current round, step and leader of a height. */
 public record ConsensusView(long height, int round, ConsensusStep step, PublicKey leader) {}

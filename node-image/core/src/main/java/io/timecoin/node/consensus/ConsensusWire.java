@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What members say, in the form of protocol v1 with our extra fields (consensus.md, Blocks, Wire). A member is named by
- * the hexadecimal digits of its key; a vote for nil has the zero hash and does not approve.
+ * Converts consensus messages to and from protocol v1 with its extension fields (consensus.md, Blocks, Wire). A voter
+ * is identified by its key in hex; a nil vote has the zero hash and {@code approve} set to false.
  */
 public final class ConsensusWire {
     private ConsensusWire() {}
 
-    /** The message as it is sent. */
+    /** Returns the wire form of a message. */
     public static ConsensusMessage toWire(MemberMessage message) {
         return switch (message) {
             case Proposal proposal -> toWire(proposal);
@@ -40,7 +40,7 @@ public final class ConsensusWire {
         };
     }
 
-    /** The certificate as it is sent. */
+    /** Returns the wire form of a certificate. */
     public static BlockCommit toWire(CommitCertificate certificate) {
         return new BlockCommit(
                 certificate.block(),
@@ -49,7 +49,7 @@ public final class ConsensusWire {
                 Optional.of(new CommitExtension(certificate.round(), certificate.utxo())));
     }
 
-    /** Reads a proposal; one without our fields comes from a reference node and is refused. */
+    /** Parses a proposal. One without the extension fields comes from a reference node and is rejected. */
     public static Verification<Proposal> parse(BlockProposal message) {
         Optional<PublicKey> proposer = key(message.proposer());
         Optional<Signature> signature = signature(message.signature());
@@ -73,14 +73,14 @@ public final class ConsensusWire {
                         signature.get()));
     }
 
-    /** Reads a vote; one without our fields comes from a reference node and is refused. */
+    /** Parses a vote. One without the extension fields comes from a reference node and is rejected. */
     public static Verification<Vote> parse(BlockVote message) {
         return vote(message)
                 .<Verification<Vote>>map(Verification.Ok::new)
                 .orElseGet(() -> malformed("a vote"));
     }
 
-    /** Reads a certificate; one without our fields comes from a reference node and is refused. */
+    /** Parses a certificate. One without the extension fields comes from a reference node and is rejected. */
     public static Verification<CommitCertificate> parse(BlockCommit message) {
         List<CommitSignature> signatures =
                 message.signatures().stream().flatMap(signed -> parse(signed).stream()).toList();
@@ -161,7 +161,7 @@ public final class ConsensusWire {
                         signature.get()));
     }
 
-    /** All of them, or nothing where one is not ours. */
+    /** Parses all votes, or returns empty if any is malformed. */
     private static Optional<List<Vote>> votes(List<BlockVote> messages) {
         List<Vote> votes = new ArrayList<>();
         messages.forEach(message -> vote(message).ifPresent(votes::add));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** A height after its decision: late precommits are added to the certificate, and who still asks is told. */
+/** A height after its decision. It adds late precommits to the certificate, and sends that to lagging voters. */
 final class DecidedHeight {
     private final SortedSet<PublicKey> answered = new TreeSet<>();
     private CommitCertificate certificate;
@@ -24,12 +24,12 @@ final class DecidedHeight {
         return certificate;
     }
 
-    /** Members may be answered again. */
+    /** Allows the certificate to be sent to each voter again. */
     void answerAgain() {
         answered.clear();
     }
 
-    /** A late precommit is welcome; any other message shows that its sender has not decided. */
+    /** Adds a new matching precommit. Any other vote shows that its sender is undecided, so it is answered. */
     List<ConsensusEffect> take(Vote vote) {
         boolean agrees =
                 vote.phase() == VoteStep.PRECOMMIT
@@ -61,7 +61,7 @@ final class DecidedHeight {
         return other.round() == certificate.round() ? add(other.signatures()) : List.of();
     }
 
-    /** The certificate, once for each member until {@link #answerAgain}. */
+    /** Sends the certificate to a voter, at most once until {@link #answerAgain}. */
     List<ConsensusEffect> answer(PublicKey sender) {
         return answered.add(sender)
                 ? List.of(new ConsensusEffect.Send(sender, certificate))

@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tendermint for one height: Algorithm 1 of arXiv 1807.04938 with the choices of consensus.md, Blocks.
+ * Runs Tendermint for one height: Algorithm 1 of arXiv 1807.04938, with the choices of consensus.md, Blocks.
  *
- * <p>It has no clock and does no input or output: {@link #step} takes an event and returns what is to be done, in
- * order. Not safe for use by several threads.
+ * <p>It has no clock and does no I/O: {@link #step} takes an event and returns the effects to perform, in order. It is
+ * not thread-safe.
  */
 public final class HeightConsensus {
     private final HeightContext context;
@@ -40,11 +40,11 @@ public final class HeightConsensus {
     private Optional<DecidedHeight> decided = Optional.empty();
 
     /**
-     * A height that is about to start.
+     * Creates a height that has not started yet.
      *
-     * @param signer with the key of this node; a node that is no member of the height only follows
-     * @param restored what this node stored of this height before it stopped, if anything
-     * @throws IllegalArgumentException if the record is of another height or holds messages of another key
+     * @param signer this node's key; a node that is not a voter at this height only follows
+     * @param restored the record of this height from before a restart, if any
+     * @throws IllegalArgumentException if the record is for another height or holds messages of another key
      */
     public HeightConsensus(
             HeightContext context,
@@ -77,7 +77,7 @@ public final class HeightConsensus {
         own.ifPresent(messages -> messages.restore(record));
     }
 
-    /** Takes an event and returns what follows from it, to be done in this order. */
+    /** Handles one event and returns the effects to perform, in order. */
     public List<ConsensusEffect> step(ConsensusEvent event) {
         take(event);
         boolean changed = true;
@@ -90,7 +90,7 @@ public final class HeightConsensus {
         return recordFirst(out.end());
     }
 
-    /** What this step has signed is on disk before it is sent (consensus.md, Blocks, persist before send). */
+    /** Persists the messages signed in this step before they are sent (consensus.md, Blocks, persist before send). */
     private List<ConsensusEffect> recordFirst(List<ConsensusEffect> following) {
         List<ConsensusEffect> effects = new ArrayList<>();
         if (own.filter(OwnMessages::takeUnsaved).isPresent()) {
@@ -110,7 +110,7 @@ public final class HeightConsensus {
         return rounds.round();
     }
 
-    /** Where the height stands, for operators. */
+    /** Returns the current round, step and leader. */
     public ConsensusView view() {
         int round = rounds.round();
         return new ConsensusView(context.height(), round, currentStep(), context.leader(round));
@@ -121,7 +121,7 @@ public final class HeightConsensus {
         return decided.isPresent() ? ConsensusStep.COMMIT : rounds.step();
     }
 
-    /** A block that this node could give to one that asks for it: proposed here, or voted for by a quorum. */
+    /** Returns a known block for a peer that requests it: a proposed one, or one that a quorum voted for. */
     public Optional<Block> block(Hash hash) {
         return blocks.find(hash);
     }
@@ -207,7 +207,7 @@ public final class HeightConsensus {
         }
     }
 
-    /** The slot opens by the clock, or on messages of so many members that one of them is honest. */
+    /** Starts the height when its slot opens, or on messages from so many voters that one of them is honest. */
     private boolean open() {
         boolean due = slotOpen || heard.size() >= context.members().honestWitness();
         if (rounds.step() != ConsensusStep.IDLE || !due) {

@@ -13,22 +13,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The votes of a height, round by round.
+ * Holds the votes of a height by round.
  *
- * <p>A member could invent votes for rounds without end. Of each member only the two latest of the later rounds are
- * kept, as it sends no others again itself, and rounds long past are forgotten.
+ * <p>A faulty voter could vote in any number of future rounds. Only each voter's two highest future rounds are kept,
+ * since an honest voter resends no more than that. Old rounds are dropped.
  */
 final class HeightVotes {
-    /** Later rounds per member: as many as an honest member resends. */
+    /** Future rounds kept per voter: as many as an honest voter resends. */
     static final int LATER_ROUNDS = 2;
 
-    /** Past rounds whose precommits may still decide; who decided by older ones answers with a certificate. */
+    /** Past rounds whose precommits may still decide. A voter that decided in an older round sends its certificate. */
     static final int PAST_ROUNDS = 8;
 
     private final NavigableMap<Integer, RoundVotes> rounds = new TreeMap<>();
     private int current;
 
-    /** Counts a vote, unless its round is too long past. */
+    /** Counts a vote, unless its round is too old. Returns evidence if the vote is an equivocation. */
     Optional<Evidence> add(Verified<Vote> vote) {
         int round = vote.message().round();
         if (round < current - PAST_ROUNDS) {
@@ -52,18 +52,18 @@ final class HeightVotes {
         rounds.values().removeIf(RoundVotes::isEmpty);
     }
 
-    /** The node has entered this round. */
+    /** Moves to this round and drops the rounds that are too old. */
     void enter(int round) {
         current = round;
         rounds.headMap(round - PAST_ROUNDS).clear();
     }
 
-    /** The votes of a round; an empty tally where there are none. */
+    /** Returns the votes of a round, or an empty tally. */
     RoundVotes of(int round) {
         return rounds.getOrDefault(round, new RoundVotes());
     }
 
-    /** The latest round after the current one in which, or after which, so many members have voted. */
+    /** Returns the highest future round such that this many voters have voted in it or later. */
     OptionalInt laterRoundOf(int members) {
         return rounds.tailMap(current, false).descendingMap().keySet().stream()
                 .mapToInt(round -> round)
@@ -71,14 +71,14 @@ final class HeightVotes {
                 .findFirst();
     }
 
-    /** One vote of each member that has voted in this round or later. */
+    /** Returns one vote of each voter that has voted in this round or later. */
     SortedMap<PublicKey, Vote> votersSince(int round) {
         SortedMap<PublicKey, Vote> voters = new TreeMap<>();
         rounds.tailMap(round, true).values().forEach(votes -> voters.putAll(votes.voters()));
         return voters;
     }
 
-    /** The precommits of a quorum for a block, in whatever round (line 49). */
+    /** Returns a quorum of precommits for a block in any round (line 49). */
     Optional<List<Vote>> commit(int quorum) {
         return rounds.values().stream()
                 .flatMap(votes ->

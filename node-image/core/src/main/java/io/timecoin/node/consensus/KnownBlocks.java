@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The blocks that a height may come to, what is known of their validity, and which are asked for. */
+/** Holds the candidate blocks of a height, their validation results, and the requests for missing blocks. */
 final class KnownBlocks {
     private final SortedMap<Hash, Block> blocks = new TreeMap<>();
     private final SortedMap<Hash, Validity> validities = new TreeMap<>();
@@ -19,12 +19,12 @@ final class KnownBlocks {
     private final SortedSet<Hash> wanted = new TreeSet<>();
     private final SortedSet<Hash> asked = new TreeSet<>();
 
-    /** Takes the block of a proposal. */
+    /** Adds the block of a proposal. */
     void add(Block block) {
         blocks.putIfAbsent(block.hash(), block);
     }
 
-    /** Takes a block from anyone, if it was asked for. Should it be invalid, the next one is asked for only later. */
+    /** Adds a block from any peer if it was requested. If it proves invalid, it is requested again only later. */
     void supply(Block block) {
         if (wanted.remove(block.hash())) {
             blocks.put(block.hash(), block);
@@ -45,7 +45,7 @@ final class KnownBlocks {
         return Optional.ofNullable(validities.get(hash));
     }
 
-    /** The block, if it is here and was found valid. */
+    /** Returns the block if it is present and was found valid. */
     Optional<Checked> checked(Hash hash) {
         return find(hash)
                 .flatMap(block ->
@@ -62,7 +62,7 @@ final class KnownBlocks {
         };
     }
 
-    /** The check that the block still needs, once. */
+    /** Returns the effect that validates the block, unless it is missing or its validation was already requested. */
     Optional<ConsensusEffect> check(Hash hash) {
         return find(hash)
                 .filter(block -> !validities.containsKey(hash) && checking.add(hash))
@@ -70,8 +70,8 @@ final class KnownBlocks {
     }
 
     /**
-     * What is still needed of a block that a quorum votes for, once until {@link #askAgain}. Where the body that this node
-     * has is invalid, the quorum has seen another one with the same header.
+     * Returns the effect that fetches or validates a block that a quorum voted for; a fetch is not repeated until
+     * {@link #askAgain}. If the local body is invalid, the quorum has seen another body with the same header.
      */
     Optional<ConsensusEffect> obtain(Hash hash, List<PublicKey> voters) {
         if (validity(hash).filter(Validity.Invalid.class::isInstance).isPresent()) {
@@ -86,12 +86,12 @@ final class KnownBlocks {
                 : Optional.empty();
     }
 
-    /** Blocks that did not come are asked for again. */
+    /** Allows missing blocks to be requested again. */
     void askAgain() {
         asked.clear();
     }
 
-    /** Forgets all others, so that a height of many rounds does not keep the blocks of all. */
+    /** Drops all other blocks, so that memory does not grow with the number of rounds. */
     void retain(Set<Hash> hashes) {
         blocks.keySet().retainAll(hashes);
         validities.keySet().retainAll(hashes);
@@ -107,7 +107,7 @@ final class KnownBlocks {
     /**
      * A block that was found valid.
      *
-     * @param utxo digest of the UTXO accumulator after it
+     * @param utxo the digest of the UTXO accumulator after the block
      */
     record Checked(Block block, Hash utxo) {}
 }

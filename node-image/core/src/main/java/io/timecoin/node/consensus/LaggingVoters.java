@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Brings voters that are still in an earlier round into this one. They take turns, so that a resend grows with the number
- * of voters and not with its square.
+ * Sends voters in an earlier round the votes that move them to the current one. The receivers rotate, so that resend
+ * traffic grows linearly with the number of voters and not quadratically.
  */
 final class LaggingVoters {
-    /** Votes in one resend: enough for everybody in a small set. One voter is served however many it needs. */
+    /** Votes per resend: enough for every voter of a small set. At least one voter gets all the votes that it needs. */
     private static final int VOTES_PER_RESEND = 24;
 
     private final MemberSet members;
@@ -24,10 +24,10 @@ final class LaggingVoters {
     }
 
     /**
-     * The next resend.
+     * Returns the effects of the next resend.
      *
-     * @param entry the votes that began this node's round
-     * @param arrived who has voted in that round or a later one
+     * @param entry the votes that started this node's round
+     * @param arrived the voters that have voted in that round or a later one
      */
     List<ConsensusEffect> sendEntryVotes(PublicKey self, List<Vote> entry, Set<PublicKey> arrived) {
         List<Vote> votes = entry.stream().filter(vote -> !vote.voter().equals(self)).toList();
@@ -42,7 +42,7 @@ final class LaggingVoters {
         int receivers = Math.min(lagging.size(), Math.max(1, VOTES_PER_RESEND / votes.size()));
         List<ConsensusEffect> sends = new ArrayList<>();
         for (int i = 0; i < receivers; i++) {
-            // Each sender starts with another voter.
+            // Each sender starts with a different voter.
             PublicKey to = lagging.get(Math.floorMod(self.hashCode() + turn++, lagging.size()));
             votes.forEach(vote -> sends.add(new ConsensusEffect.Send(to, vote)));
         }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** What this node has signed for the height: the last two rounds of it, which are sent until the height is decided. */
+/** Signs this node's proposals and votes for a height, and holds those of the last two rounds for resending. */
 final class OwnMessages {
     private final HeightContext context;
     private final Signer signer;
@@ -29,7 +29,7 @@ final class OwnMessages {
         this.signer = signer;
     }
 
-    /** Takes over what was signed before a restart. */
+    /** Restores the messages that were signed before a restart. */
     void restore(ConsensusRecord record) {
         proposals.addAll(record.proposals());
         votes.addAll(record.votes());
@@ -91,7 +91,7 @@ final class OwnMessages {
         return vote;
     }
 
-    /** Whether anything was signed since the last call: that is to be on disk before it is sent. */
+    /** Whether anything was signed since the last call, and so must be persisted before it is sent. */
     boolean takeUnsaved() {
         boolean signed = unsaved;
         unsaved = false;
@@ -106,7 +106,7 @@ final class OwnMessages {
         return List.copyOf(votes);
     }
 
-    /** All of it, proposals first: a vote is of no use without its block. */
+    /** Returns all messages, proposals first, because a vote is useless without its block. */
     List<MemberMessage> inOrder() {
         List<MemberMessage> messages = new ArrayList<>(proposals);
         messages.addAll(votes);

@@ -10,21 +10,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The first proposal of each round around the current one. Early proposals wait here; those beyond come again with their
- * leader's next resend, so that the blocks of a faulty one take no more room.
+ * Holds the first proposal of each round near the current one. Proposals further ahead are dropped and arrive again
+ * with their leader's next resend, which bounds the memory that a faulty leader's blocks can take.
  */
 final class ProposalBuffer {
-    /** Later rounds for which a proposal, up to a block's size, is kept. */
+    /** Future rounds for which a proposal, which may be as large as a block, is kept. */
     static final int ROUNDS_AHEAD = 4;
 
-    /** Past rounds kept: the block of the last one is what a late node asks for. */
+    /** Past rounds kept: a lagging node requests the block of the previous round. */
     static final int ROUNDS_BEHIND = 1;
 
     private final NavigableMap<Integer, Verified<Proposal>> proposals = new TreeMap<>();
     private final TreeSet<Integer> convicted = new TreeSet<>();
     private int current;
 
-    /** Whether the proposal became, or already is, the one of its round. */
+    /** Adds a proposal and returns whether it is now, or already was, the proposal of its round. */
     boolean add(Verified<Proposal> proposal) {
         int round = proposal.message().round();
         if (round < current - ROUNDS_BEHIND || round > (long) current + ROUNDS_AHEAD) {
@@ -34,14 +34,14 @@ final class ProposalBuffer {
         return contradicted(proposal).isEmpty();
     }
 
-    /** Evidence, the first time that a proposal contradicts the one of its round. */
+    /** Returns evidence the first time that a proposal conflicts with the stored one of its round. */
     Optional<Evidence> evidence(Verified<Proposal> proposal) {
         return contradicted(proposal)
                 .filter(first -> convicted.add(first.message().round()))
                 .map(first -> Evidence.TwoProposals.of(first.message(), proposal.message()));
     }
 
-    /** The one of the same round, if it says something else. Proofs of one lock may hold other votes. */
+    /** Returns the stored proposal of the round if it conflicts. Different justifications alone are not a conflict. */
     private Optional<Verified<Proposal>> contradicted(Verified<Proposal> proposal) {
         Proposal second = proposal.message();
         return Optional.ofNullable(proposals.get(second.round()))
@@ -58,7 +58,7 @@ final class ProposalBuffer {
         return proposals.values().stream().map(Verified::message);
     }
 
-    /** The node has entered this round. */
+    /** Moves to this round and drops older proposals. */
     void enter(int round) {
         current = round;
         proposals.headMap(round - ROUNDS_BEHIND).clear();

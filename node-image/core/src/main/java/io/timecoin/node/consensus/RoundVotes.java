@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The votes of one round. Of each member the first vote of a phase counts; a different one is evidence. */
+/** Tallies the votes of one round. A voter's first vote in each phase counts; a conflicting one is evidence. */
 final class RoundVotes {
     private static final SortedMap<PublicKey, Vote> NO_VOTES = Collections.emptySortedMap();
 
@@ -24,9 +24,9 @@ final class RoundVotes {
     private final Tally precommits = new Tally();
 
     /**
-     * The votes of a phase.
+     * The votes of one phase.
      *
-     * @param byChoice the same votes by what they are for: every vote of a large set asks whether a quorum agrees
+     * @param byChoice the same votes indexed by target, because every vote triggers a quorum check
      */
     private record Tally(
             SortedMap<PublicKey, Verified<Vote>> votes,
@@ -48,7 +48,7 @@ final class RoundVotes {
         }
     }
 
-    /** Counts the vote; gives evidence the first time that it contradicts an earlier one of its voter. */
+    /** Counts the vote. Returns evidence the first time that a voter contradicts its earlier vote. */
     Optional<Evidence> add(Verified<Vote> vote) {
         Tally tally = of(vote.message().phase());
         PublicKey voter = vote.message().voter();
@@ -76,7 +76,7 @@ final class RoundVotes {
         return prevotes.votes.isEmpty() && precommits.votes.isEmpty();
     }
 
-    /** A vote of each member that has voted in this round. */
+    /** Returns one vote of each voter that has voted in this round. */
     SortedMap<PublicKey, Vote> voters() {
         SortedMap<PublicKey, Vote> voters = new TreeMap<>();
         prevotes.votes.forEach((voter, vote) -> voters.put(voter, vote.message()));
@@ -100,7 +100,7 @@ final class RoundVotes {
         return of(phase).byChoice.getOrDefault(choice, NO_VOTES).size();
     }
 
-    /** What at least so many members voted for; a quorum is more than half, so there is one at most. */
+    /** Returns the target with a quorum of votes. A quorum is more than half, so there is at most one. */
     Optional<VoteTarget> agreed(VoteStep phase, int quorum) {
         if (count(phase) < quorum) {
             return Optional.empty();

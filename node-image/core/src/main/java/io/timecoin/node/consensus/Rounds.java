@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * One node's way through the rounds of a height: the variables and rules of Algorithm 1 of arXiv 1807.04938, whose line
- * numbers stand in the comments. What was received lies in the tallies and buffers that it is given.
+ * Implements the round logic of one height: the variables and rules of Algorithm 1 of arXiv 1807.04938, whose line
+ * numbers the comments cite. Received messages are in the tallies and buffers passed to the constructor.
  */
 final class Rounds {
     private final HeightContext context;
@@ -78,7 +78,7 @@ final class Rounds {
         enterRound(0, List.of());
     }
 
-    /** Goes on where the record left off: the same bytes are sent again (consensus.md, Blocks). */
+    /** Resumes from a stored record and resends the same signed messages (consensus.md, Blocks). */
     void resume(ConsensusRecord record) {
         round = record.round();
         entry = record.entry();
@@ -112,11 +112,11 @@ final class Rounds {
                 own.map(OwnMessages::votes).orElse(List.of()));
     }
 
-    /** Own messages for everybody, and the votes that began this round for those who lag (consensus.md, Blocks). */
+    /** Resends own messages to all peers, and this round's entry votes to lagging voters (consensus.md, Blocks). */
     void resend() {
         own.ifPresent(messages -> {
             messages.inOrder().forEach(this::send);
-            // Until the proposal is due, nobody is expected to have voted in this round.
+            // No voter is expected to have voted in this round until the proposal is due.
             if (step != ConsensusStep.PROPOSE) {
                 lagging.sendEntryVotes(messages.key(), entry, votes.votersSince(round).keySet())
                         .forEach(out::add);
@@ -124,7 +124,7 @@ final class Rounds {
         });
     }
 
-    /** Does the next possible thing; false when there is none. A rule is "upon" a state, not upon a message. */
+    /** Applies the next enabled rule, or returns false. A rule fires "upon" a state, not upon a message. */
     boolean advance() {
         return step != ConsensusStep.IDLE
                 && (followLaterRound()
@@ -134,7 +134,7 @@ final class Rounds {
                         || precommitNil());
     }
 
-    /** Line 57. A timeout of another round or step comes too late and does nothing, here and below. */
+    /** Line 57. Here and below, a timeout of another round or step is stale and does nothing. */
     void proposeTimedOut(int ofRound) {
         if (round == ofRound && step == ConsensusStep.PROPOSE) {
             vote(VoteStep.PREVOTE, VoteTarget.NIL);
@@ -142,8 +142,8 @@ final class Rounds {
     }
 
     /**
-     * Line 57 ahead of its time, which is safe: no guarantee depends on how long a timeout takes. It is limited to the first
-     * turn of each leader, so that a wrong view of who is absent cannot stop a height for good.
+     * Runs line 57 early, which is safe: no guarantee depends on the length of a timeout. It is limited to each
+     * leader's first turn, so that a wrong view of which leaders are absent cannot stall a height permanently.
      */
     void leaderAbsent(int ofRound) {
         if (own.isPresent() && ofRound < context.members().size() && hasSilentLeader(ofRound)) {
@@ -192,7 +192,7 @@ final class Rounds {
         out.add(new ConsensusEffect.Broadcast(message));
     }
 
-    /** Gives {@link ConsensusEvent.TimeoutFired} when the time for this is over. */
+    /** Arms a timer that delivers {@link ConsensusEvent.TimeoutFired}. */
     void arm(ConsensusTimeout.Kind kind, int ofRound) {
         out.add(
                 new ConsensusEffect.Arm(
@@ -206,7 +206,7 @@ final class Rounds {
         }
     }
 
-    /** Line 55: at least one honest member is in a later round. */
+    /** Line 55: at least one honest voter is in a later round. */
     private boolean followLaterRound() {
         int witnesses = context.members().honestWitness();
         OptionalInt later = votes.laterRoundOf(witnesses);
@@ -217,7 +217,7 @@ final class Rounds {
         return later.isPresent();
     }
 
-    /** A quorum has given the round up: to wait for line 65 would change nothing (consensus.md, Blocks). */
+    /** A quorum has precommitted nil, so waiting for line 65 would change nothing (consensus.md, Blocks). */
     private boolean leaveRoundOnNil() {
         RoundVotes now = votes.of(round);
         if (now.count(VoteStep.PRECOMMIT, VoteTarget.NIL) < quorum()) {
@@ -259,7 +259,7 @@ final class Rounds {
                         .isPresent();
     }
 
-    /** Line 18. A block that comes after its round is not used: it may be asked for again. */
+    /** Line 18. A block that is built after its round has ended is ignored; another may be requested later. */
     void built(Block block) {
         if (mayPropose()) {
             propose(block, OptionalInt.empty(), List.of());
@@ -293,8 +293,8 @@ final class Rounds {
     }
 
     /**
-     * It is locked on no block or on this one (line 23), or a quorum prevoted this one in the round of its lock or later
-     * (line 29).
+     * Whether the node is unlocked or locked on this block (line 23), or a quorum prevoted for the block in the round
+     * of the lock or later (line 29).
      */
     private boolean mayPrevote(Hash block, OptionalInt validRound) {
         return locked.map(lock ->
@@ -348,7 +348,7 @@ final class Rounds {
         return nil;
     }
 
-    /** The block that a quorum votes for, once it is here and found valid; till then that is asked for. */
+    /** Returns a block that a quorum voted for once it is present and valid; until then, fetches or validates it. */
     Optional<KnownBlocks.Checked> obtain(Hash hash, List<PublicKey> voters) {
         blocks.obtain(hash, voters).ifPresent(out::add);
         return blocks.checked(hash);

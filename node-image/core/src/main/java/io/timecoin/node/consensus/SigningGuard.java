@@ -8,14 +8,14 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import java.util.Comparator;
 
 /**
- * Refuses to sign backwards or twice: round and step of what one key signs in a height only grow. All signing of a
- * height goes through it; a refusal is a defect of this program and stops it before harm is done.
+ * Prevents double-signing: the round and step of a key's signatures within a height must strictly increase. Every
+ * signature goes through this guard. A refusal indicates a bug, and stops the node before it does harm.
  */
 final class SigningGuard {
     /**
-     * What is signed: a proposal in {@link ConsensusStep#PROPOSE}, a vote as the step that it begins.
+     * The round and step of a signature: {@link ConsensusStep#PROPOSE} for a proposal, or the step that a vote starts.
      *
-     * @param round from 0
+     * @param round counted from 0
      */
     record Position(int round, ConsensusStep step) implements Comparable<Position> {
         static Position of(MemberMessage message) {
@@ -46,15 +46,15 @@ final class SigningGuard {
 
     private Position last = new Position(0, ConsensusStep.IDLE);
 
-    /** Notes a signature of before the restart. */
+    /** Records a signature from before the restart. */
     void restore(Position signed) {
         last = last.compareTo(signed) < 0 ? signed : last;
     }
 
     /**
-     * Must be called before each signature.
+     * Checks and records a position. Must be called before each signature.
      *
-     * @throws IllegalStateException if this or something later was signed already
+     * @throws IllegalStateException if this or a later position was already signed
      */
     void admit(Position next) {
         if (next.compareTo(last) <= 0) {

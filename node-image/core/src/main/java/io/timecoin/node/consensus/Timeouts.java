@@ -3,14 +3,14 @@ package io.timecoin.node.consensus;
 import java.time.Duration;
 
 /**
- * How long a node waits in each step of round 0 (consensus.md, Blocks). Each further round doubles it, up to the
- * ceiling, and adds an eighth of the ceiling from there on: liveness needs some round to outlast any delay.
+ * The timeouts of each step in round 0 (consensus.md, Blocks). Each further round doubles them up to the ceiling, and
+ * then adds an eighth of the ceiling: liveness requires that some round outlasts any delay.
  *
- * @param resend how often own messages are offered to peers again; each connection backs off from it
+ * @param resend how often this node's messages are offered to peers again; each connection applies its own backoff
  */
 public record Timeouts(
         Duration propose, Duration prevote, Duration precommit, Duration ceiling, Duration resend) {
-    /** The settings of consensus.md, Blocks. */
+    /** The defaults of consensus.md, Blocks. */
     public static final Timeouts STANDARD =
             new Timeouts(
                     Duration.ofMillis(600),
@@ -19,13 +19,13 @@ public record Timeouts(
                     Duration.ofSeconds(8),
                     Duration.ofMillis(500));
 
-    /** Part of the ceiling that each round beyond it adds. */
+    /** Each round beyond the ceiling adds the ceiling divided by this. */
     private static final int LINEAR_PART = 8;
 
-    /** Part of the block interval that a leader has for its proposal in round 0, at least. */
+    /** A leader has at least the block interval divided by this for its proposal in round 0. */
     private static final int PROPOSE_PART = 20;
 
-    /** How long the timeout of a kind takes in a round. */
+    /** Returns the duration of a timeout in a round. */
     public Duration of(ConsensusTimeout.Kind kind, int round) {
         return switch (kind) {
             case PROPOSE -> grown(propose, round);
@@ -47,8 +47,8 @@ public record Timeouts(
     }
 
     /**
-     * These timeouts on a chain with this block interval. The leader gets a twentieth of it for its proposal, up to the
-     * ceiling: a full block takes seconds to build, store and send, and a long interval has the time.
+     * Adapts these timeouts to a block interval. The leader gets a twentieth of the interval for its proposal, up to
+     * the ceiling: a full block takes seconds to build, store and send, and a long interval leaves time for that.
      */
     public Timeouts atInterval(Duration interval) {
         Duration share = interval.dividedBy(PROPOSE_PART);

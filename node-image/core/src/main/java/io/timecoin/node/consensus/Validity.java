@@ -2,22 +2,22 @@ package io.timecoin.node.consensus;
 
 import io.timecoin.node.crypto.Hash;
 
-/** Whether a proposed block may follow the chain: the function {@code valid(v)} of the pseudo-code. */
+/** The result of validating a proposed block: Tendermint's {@code valid(v)}. */
 public sealed interface Validity {
     /**
-     * It may.
+     * The block is valid.
      *
-     * @param utxo digest of the UTXO accumulator after the block
+     * @param utxo the digest of the UTXO accumulator after the block
      */
     record Valid(Hash utxo) implements Validity {}
 
     /**
-     * It may, but this node is against what its leader has chosen: it votes for the block only after a quorum has.
+     * The block is valid, but this node opposes its terms and votes for it only after a quorum has.
      *
-     * @param utxo digest of the UTXO accumulator after the block
+     * @param utxo the digest of the UTXO accumulator after the block
      */
     record Opposed(Hash utxo) implements Validity {}
 
-    /** It may not. */
+    /** The block is invalid. */
     record Invalid(String reason) implements Validity {}
 }

@@ -13,15 +13,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Keeps a masternode whose consensus record is lost or stale from contradicting what its key has signed (consensus.md,
- * Blocks).
+ * Prevents double-signing by a masternode whose consensus record is lost or stale (consensus.md, Blocks).
  *
- * <p>Who signed at height h had committed h − 1, so a quorum had committed h − 2. Having heard from a quorum and
- * fetched what it proved, a node whose key has signed lately abstains from as many heights above. A key that nobody has
- * seen for {@link NodeStatus.Chain#RECENT} blocks signs at once: a new masternode, most likely, which others may need.
+ * <p>A key that signed at height h had committed h − 1, so a quorum had committed h − 2. A node whose key signed
+ * recently therefore syncs to the height that a quorum proves and abstains from the next two heights. A key absent from
+ * the last {@link NodeStatus.Chain#RECENT} blocks signs at once: it is probably new, and a quorum may need it.
  */
 final class Abstention {
-    /** A key may have signed so many heights above the highest that a quorum knows of. */
+    /** How far above the highest height known to a quorum a key may have signed. */
     static final int HEIGHTS = 2;
 
     private final LocalChain chain;
@@ -29,13 +28,13 @@ final class Abstention {
 
     private final Step<NodeEffect> step;
 
-    /** Whether the store told what the key had signed when the node started, or a recovery has made that irrelevant. */
+    /** Whether the store had a current consensus record at startup, or a recovery has made the record irrelevant. */
     private boolean hasRecord;
 
     private Optional<ConsensusRecord> newest;
     private OptionalLong through = OptionalLong.empty();
 
-    /** The last height at which the key approves no payments; 0 for none. Stored, because signing resumes earlier. */
+    /** The last height at which the key approves no payments, or 0. Persisted, because voting resumes earlier. */
     private long approvesAbove;
 
     Abstention(LocalChain chain, PublicKey key, StoredChain found, Step<NodeEffect> step) {
@@ -49,8 +48,8 @@ final class Abstention {
     }
 
     /**
-     * A signature above the record shows that the disk was put back from a snapshot, which is as good as lost. A crash
-     * cannot cause one, because the record is synced before anything is sent.
+     * Discards the record if the key signed above it, which means that the disk was restored from a snapshot. A crash
+     * cannot cause this, because the record is synced before anything is sent.
      */
     void checkRecordAgainst(CommitCertificate certificate) {
         boolean isAboveRecord =
@@ -60,13 +59,13 @@ final class Abstention {
         }
     }
 
-    /** Stores what the key has signed at the height being decided. */
+    /** Persists the consensus record of the current height. */
     void keep(ConsensusRecord record) {
         newest = Optional.of(record);
         step.add(new Write.KeepRecord(record.toBytes()));
     }
 
-    /** The stored record, if it is of the height above the head. */
+    /** Returns the stored record if it is for the next height. */
     Optional<ConsensusRecord> record() {
         return newest.filter(found -> found.height() == chain.height() + 1);
     }
@@ -76,7 +75,7 @@ final class Abstention {
         return signedAbove().isEmpty() && allowsApprovals(chain.height());
     }
 
-    /** The key has signed the recovery that led to the head, and nothing in the new set: it has nothing to contradict. */
+    /** Ends the abstention: the key signed the recovery that led to the head, and nothing yet in the new voter set. */
     void recovered() {
         hasRecord = true;
         through = OptionalLong.empty();
@@ -98,16 +97,16 @@ final class Abstention {
         return newest.filter(found -> found.height() > chain.height() + 1);
     }
 
-    /** Whether a quorum of the members must say how far their chains go before a height may begin. */
+    /** Whether a quorum of voters must report their heights before this node may start a height. */
     boolean needsQuorum() {
         return !hasRecord && through.isEmpty() && chain.members().contains(key);
     }
 
-    /** Whether the key may sign at a height that begins now; called when nothing is left to fetch. */
+    /** Whether the key may sign at the height that is starting. Call only when sync is complete. */
     boolean allows(long height) {
         if (hasRecord) {
-            // A node whose blocks were reset only follows, up to the height at which its key signed
-            // last: a record of a lower height would take the place of that one.
+            // After a block reset, the node does not sign below the height of its last signature: a
+            // record of a lower height would overwrite the stored one.
             return signedAbove().isEmpty();
         }
         if (through.isEmpty()) {
@@ -120,7 +119,7 @@ final class Abstention {
         return height > through.getAsLong();
     }
 
-    /** The last height at which the key does not sign, while that is still to come. */
+    /** Returns the last height at which the key abstains, if the chain has not reached it yet. */
     OptionalLong silentThrough() {
         if (signedAbove().isPresent()) {
             return OptionalLong.of(signedAbove().get().height() - 1);
@@ -131,9 +130,9 @@ final class Abstention {
     }
 
     /**
-     * Whether the key may approve transactions, or say what it has approved. Where the locks of its earlier approvals
-     * may be lost, it waits until blocks have carried what they helped to certify. A masternode that left before it
-     * signed anything has no record either, and the others need its word.
+     * Whether the key may approve transactions and send lock reports. If the locks of its earlier approvals may be
+     * lost, it waits until blocks include the payments that it helped to certify. A masternode that left before it
+     * signed anything has no record either, but the others need its lock report.
      */
     boolean allowsApprovals(long height) {
         if (approvesAbove > 0 && height <= approvesAbove) {

@@ -11,13 +11,13 @@ import io.timecoin.node.wire.Message;
 import java.util.List;
 import java.util.Optional;
 
-/** What others notice: peers, clients and people. */
+/** An externally visible effect: network I/O, a response to a client, or a log or metric event. */
 public sealed interface Act extends NodeEffect
         permits Act.OnSockets, Act.Answer, Act.RecoveryAnswered, Act.Notify, NodeReport {
-    /** What peers notice. */
+    /** An effect on peer connections. */
     sealed interface OnSockets extends Act permits Send, Dial, Encrypt, HandshakeDone, Close {}
 
-    /** Send one message over each of these connections. */
+    /** Sends one message on each of these connections. */
     record Send(List<ConnectionId> to, Message message) implements OnSockets {
         public Send {
             to = List.copyOf(to);
@@ -30,28 +30,28 @@ public sealed interface Act extends NodeEffect
 
     record Dial(PeerAddress address) implements OnSockets {}
 
-    /** Encrypt the connection after a last message in the clear (peers.PeerEffect.Encrypt). */
+    /** Starts encryption, after an optional last plaintext message (see {@code PeerEffect.Encrypt}). */
     record Encrypt(ConnectionId connection, Optional<Message> lastInTheClear)
             implements OnSockets {}
 
     /**
-     * The peer has proven who it is: longer lines may come from now on.
+     * Raises the message size limit of a peer that has completed the handshake.
      *
-     * @param lineBytes as long as they may be: strangers have no reason to send blocks of the greatest size
-     * @param encoding in which the peer takes messages from now on
+     * @param lineBytes the maximum length of a message; lower for peers that have no reason to send full blocks
+     * @param encoding the encoding of messages to the peer from now on
      */
     record HandshakeDone(ConnectionId connection, int lineBytes, Encoding encoding)
             implements OnSockets {}
 
-    /** Send what is queued, then close without a reset. */
+    /** Flushes the send queue, then closes the connection without a reset. */
     record Close(ConnectionId connection, CloseReason reason, String detail) implements OnSockets {}
 
-    /** Tell a client what became of its submission. */
+    /** Returns the outcome of a submitted transaction to the client. */
     record Answer(long ticket, SubmissionOutcome outcome) implements Act {}
 
-    /** Tell the owner what became of its {@link NodeEvent.RecoveryRequested}. */
+    /** Returns the result of a {@link NodeEvent.RecoveryRequested} to the node's owner. */
     record RecoveryAnswered(long ticket, RecoveryAnswer answer) implements Act {}
 
-    /** Tell subscribers about a transaction or an output. */
+    /** Notifies subscribers about a transaction or an output. */
     record Notify(FinalityNotice notice) implements Act {}
 }

@@ -6,31 +6,31 @@ import io.timecoin.node.chain.BlockRules;
 import java.time.Duration;
 
 /**
- * How many bytes of spends a block of this node's carries. A block has to be delivered and checked well within its interval,
- * on slow machines too. From an interval of 32 s on that leaves room for the largest block, so the budget is constant. With
- * shorter intervals it starts lower, grows with blocks that are decided quickly, and shrinks with late ones.
+ * Limits the transaction bytes in the blocks that this node proposes. A block must be delivered and validated well
+ * within the block interval, even on slow machines. With an interval of 32 s or more the largest block fits, so the
+ * budget is constant. Otherwise it starts lower, grows when blocks commit quickly and shrinks when they are late.
  */
 final class BlockBudget {
-    /** A block of so many bytes is decided in time on any machine: about 900 payments. */
+    /** The minimum budget, which any machine commits in time: about 900 payments. */
     static final long LEAST = 256 * 1024;
 
-    /** What any machine handles in each second of the interval: {@link #LEAST} at two seconds. */
+    /** The bytes that any machine handles per second of the interval: {@link #LEAST} at two seconds. */
     private static final long BYTES_PER_SECOND = LEAST / 2;
 
-    /** A block decided within this part of the interval leaves room for one twice as large. */
+    /** A block committed within the interval divided by this leaves room for one twice as large. */
     private static final int QUICK_PART = 4;
 
-    /** A block that took more than this part of the interval was too large. */
+    /** A block that took longer than the interval divided by this was too large. */
     private static final int SLOW_PART = 2;
 
-    /** Rounds that fail within this part of the interval say nothing about size: their leaders may be restarting. */
+    /** Rounds that fail within the interval divided by this do not shrink blocks: their leaders may be restarting. */
     private static final int PATIENT_PART = 10;
 
     private final Duration interval;
     private final long floor;
     private long bytes;
 
-    /** @param interval between the slots of two blocks */
+    /** Creates the budget for a chain with this block interval. */
     BlockBudget(Duration interval) {
         this.interval = interval;
         this.floor =
@@ -39,33 +39,33 @@ final class BlockBudget {
         this.bytes = floor;
     }
 
-    /** Bytes for the next block. */
+    /** Returns the budget for the next block. */
     long bytes() {
         return bytes;
     }
 
     /**
-     * Bytes for a block of a round. Once the height is late, each failed round halves them, so that some block gets through
-     * any link.
+     * Returns the budget for a round. Once the height is late, each failed round halves it, so that a block eventually
+     * gets through any link.
      *
-     * @param sinceSlot from the slot of the height until now
+     * @param sinceSlot the time since the height's slot opened
      */
     long bytes(int round, Duration sinceSlot) {
         return isLate(sinceSlot) ? Math.max(LEAST, bytes >> Math.min(round, Long.SIZE - 1)) : bytes;
     }
 
     /**
-     * A block was decided.
+     * Adjusts the budget after a block is committed.
      *
-     * @param blockBytes of its spends
-     * @param took from its slot until now
+     * @param blockBytes the size of its transactions, without the coinbase
+     * @param took the time from its slot to the commit
      */
     void decided(long blockBytes, int round, Duration took) {
         if ((round > 0 && isLate(took)) || took.compareTo(interval.dividedBy(SLOW_PART)) > 0) {
             bytes = Math.max(floor, bytes / 2);
         } else if (2 * blockBytes > bytes) {
             boolean quick = took.compareTo(interval.dividedBy(QUICK_PART)) <= 0;
-            // On busy masternodes no block is quick, however small.
+            // Grow after slower blocks too: under load no block is quick, however small.
             bytes = Math.min(BlockRules.MAX_BLOCK_BYTES, bytes + (quick ? bytes : LEAST / 2));
         }
     }
@@ -74,7 +74,7 @@ final class BlockBudget {
         return sinceSlot.compareTo(interval.dividedBy(PATIENT_PART)) > 0;
     }
 
-    /** Bytes of the spends of a block in binary form. */
+    /** Returns the binary size of a block's transactions, without the coinbase. */
     static long bytes(Block block) {
         return block.transactions().stream().skip(1).mapToLong(Bincode::size).sum();
     }

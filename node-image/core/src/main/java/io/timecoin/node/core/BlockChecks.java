@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Blocks that consensus wants checked. A block whose spends this node has no certificates for waits until they are here
- * (consensus.md, Finality); one that a quorum has committed does not, for the quorum has seen them.
+ * Validates blocks for consensus. A block waits until this node has a finality certificate for each of its transactions
+ * (consensus.md, Finality), unless a quorum has committed the block and so has seen the certificates.
  */
 final class BlockChecks {
     /**
-     * A block that waits.
+     * A block that is waiting for certificates.
      *
-     * @param lacking spends without a certificate when they were looked at last; its first one is looked at after each
-     *     event, so that a large block that waits costs little
+     * @param lacking the txids that had no certificate at the last check; only the first is rechecked after each event,
+     *     so a large waiting block costs little
      */
     private record Waiting(Block block, Deque<Hash> lacking) {}
 
@@ -46,12 +46,12 @@ final class BlockChecks {
         askAgain();
     }
 
-    /** A quorum has committed the block. */
+    /** Marks a block as committed by a quorum, so that it does not wait for certificates. */
     void trust(Hash block) {
         committed.add(block);
     }
 
-    /** The verdicts that can be given by now. */
+    /** Validates and removes the blocks that are no longer waiting, and returns the results. */
     List<ConsensusEvent> due() {
         if (waiting.isEmpty()) {
             return List.of();
@@ -74,7 +74,7 @@ final class BlockChecks {
                 : validity;
     }
 
-    /** Asks for what is still lacking. */
+    /** Requests the certificates that are still missing. */
     void askAgain() {
         finality.request(
                 waiting.entrySet().stream()
@@ -84,7 +84,7 @@ final class BlockChecks {
                         .toList());
     }
 
-    /** Another height begins. */
+    /** Resets the state for a new height. */
     void clear() {
         waiting.clear();
         committed.clear();

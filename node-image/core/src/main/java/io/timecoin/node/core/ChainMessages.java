@@ -16,7 +16,7 @@ import io.timecoin.node.wire.Message;
 import java.util.List;
 import java.util.Optional;
 
-/** Brings what peers say about blocks to consensus and to the fetching of blocks, and answers their questions. */
+/** Routes peer messages about blocks to consensus and block sync, and answers block requests. */
 record ChainMessages(
         LocalChain chain,
         PeerTable peers,
@@ -44,21 +44,21 @@ record ChainMessages(
         }
     }
 
-    /** A mirror must not answer a message of a decided height with its certificate, which a rewind may have dropped. */
+    /** A mirror ignores messages for committed heights: it must not reply with a certificate that a rewind dropped. */
     private void route(ConnectionId from, ConsensusMessage message, long height) {
         if (!sync.isMirror() || height > chain.height()) {
             consensus.received(from, message, height);
         }
     }
 
-    /** Hands the compact proposals whose payments are all here to consensus. */
+    /** Passes the compact proposals whose payments have all arrived to consensus. */
     void recheck() {
         for (CompactProposals.Rebuilt rebuilt : proposals.take(chain.height())) {
             received(rebuilt.from(), rebuilt.proposal());
         }
     }
 
-    /** Members send what they sign themselves: nobody else can fill the buffers of proposals and votes. */
+    /** Accepts proposals and votes only from voters, so that no other peer can fill the buffers. */
     private void receivedOfMember(ConnectionId from, Message message, Runnable take) {
         if (isVoter(from)) {
             take.run();
@@ -77,8 +77,8 @@ record ChainMessages(
     }
 
     /**
-     * A certificate proves that its sender has the block. Only a voter's goes to consensus, which halts on two certificates for
-     * one height: after a rewind, anybody may hold a second one.
+     * Treats a certificate as proof that its sender has the block. Only a voter's certificate goes to consensus, which
+     * halts on two certificates for one height: after a rewind, any peer may hold a second one.
      */
     private void receivedCertificate(ConnectionId from, ConsensusMessage.BlockCommit commit) {
         if (isVoter(from)) {

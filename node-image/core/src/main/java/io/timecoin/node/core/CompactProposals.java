@@ -19,26 +19,26 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Rebuilds proposals that name their payments by txid from the mempool. One that names payments which this node lacks waits
- * while they are fetched; the node needs their certificates in any case before it may vote.
+ * Rebuilds compact proposals, which list their payments by txid, from the mempool. A proposal waits while missing
+ * payments are fetched; the node needs their certificates anyway before it may vote.
  *
- * <p>Nothing is verified here: the signature covers the whole block, and is checked like that of any proposal.
+ * <p>Nothing is verified here: the signature covers the whole block and is checked like that of any proposal.
  */
 final class CompactProposals {
-    /** A rebuilt proposal and the connection that its compact form came over. */
+    /** A rebuilt proposal and the connection on which its compact form arrived. */
     record Rebuilt(ConnectionId from, BlockProposal proposal) {}
 
-    /** @param lacking txids that were unknown when last looked at; only the first is looked at after each event */
+    /** A proposal and its missing txids, of which only the first is rechecked after each event. */
     private record Waiting(CompactProposal proposal, Deque<Hash> lacking) {}
 
     private final Function<Hash, Optional<PendingView>> mempool;
     private final Consumer<List<Hash>> fetch;
     private final Step<NodeEffect> step;
 
-    /** The newest of each connection, so that a faulty masternode takes no room but its own. */
+    /** Only the newest proposal of each connection, so that a faulty masternode cannot evict those of others. */
     private final SortedMap<ConnectionId, Waiting> waiting = new TreeMap<>();
 
-    /** @param fetch asks peers for these transactions, in place of those of its last call */
+    /** Creates a buffer; each call of {@code fetch} requests transactions in place of the previous ones. */
     CompactProposals(
             Function<Hash, Optional<PendingView>> mempool,
             Consumer<List<Hash>> fetch,
@@ -48,7 +48,7 @@ final class CompactProposals {
         this.step = step;
     }
 
-    /** Takes the proposal of a masternode. */
+    /** Adds a voter's proposal and fetches its missing payments. */
     void add(ConnectionId from, CompactProposal proposal) {
         Deque<Hash> lacking =
                 new ArrayDeque<>(proposal.txids().stream().filter(txid -> !isKnown(txid)).toList());
@@ -58,7 +58,7 @@ final class CompactProposals {
         }
     }
 
-    /** A connection is gone; a leader repeats its proposal on the next one. */
+    /** Drops the proposal of a connection. A leader resends its proposal after it reconnects. */
     void forget(ConnectionId connection) {
         if (waiting.remove(connection) != null) {
             fetchLacking();
@@ -66,9 +66,9 @@ final class CompactProposals {
     }
 
     /**
-     * Hands over the proposals that are complete by now.
+     * Removes and returns the proposals that are complete.
      *
-     * @param head height of the chain; proposals up to it are dropped
+     * @param head the chain height; proposals at or below it are dropped
      */
     List<Rebuilt> take(long head) {
         if (waiting.isEmpty()) {
@@ -88,7 +88,7 @@ final class CompactProposals {
         return rebuilt;
     }
 
-    /** Nothing if a payment has left the mempool meanwhile: the leader repeats its proposal. */
+    /** Returns empty if a payment has left the mempool meanwhile; the leader resends its proposal. */
     private Optional<Rebuilt> rebuild(ConnectionId from, CompactProposal proposal) {
         List<PendingView> payments =
                 proposal.txids().stream().flatMap(txid -> mempool.apply(txid).stream()).toList();

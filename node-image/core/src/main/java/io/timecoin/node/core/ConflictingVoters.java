@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The connected voters that have proved a chain which conflicts with this node's, as happens after a rewind.
+ * Tracks the connected voters that have proved a chain which conflicts with this node's, as happens after a rewind.
  *
- * <p>The certificates of a dropped branch stay valid, and anybody can replay them. So a proof counts only for the voter whose
- * authenticated connection brought it, and only while that connection lasts.
+ * <p>The certificates of a dropped branch stay valid, and any peer can replay them. A proof therefore counts only for
+ * the voter whose authenticated connection delivered it, and only while that connection lasts.
  */
 final class ConflictingVoters {
     private final LocalChain chain;
@@ -61,7 +61,7 @@ final class ConflictingVoters {
         voters.remove(connection);
     }
 
-    /** Why this node is not ready, if more than a third of its voters, and so an honest one, follow another chain. */
+    /** Returns why this node is not ready if over a third of the voters, and so an honest one, follow another chain. */
     Optional<String> reason() {
         if (voters.size() < 2) {
             return Optional.empty();

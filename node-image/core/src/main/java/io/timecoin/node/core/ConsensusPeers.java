@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The ready peers that speak consensus. Reference nodes never get its messages: a proposal stops them for ever
- * (protocol.md, Reference nodes).
+ * Sends consensus messages to the ready peers that support them. Reference nodes never get them, because a proposal
+ * stops such a node permanently (protocol.md, Reference nodes).
  */
 final class ConsensusPeers {
     private final PeerTable table;
@@ -72,7 +72,7 @@ final class ConsensusPeers {
         backoff.report();
     }
 
-    /** Asks those who have the block, or whoever passed on what they say where none of them is connected. */
+    /** Requests a block from the voters that have it or, if none of them is connected, from all relaying peers. */
     void requestBlock(long height, Hash block, List<PublicKey> from) {
         List<ConnectionId> known = from.stream().flatMap(key -> connection(key).stream()).toList();
         List<ConnectionId> to =

@@ -28,18 +28,18 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Brings the consensus messages of peers to where they belong: those of the height being decided are checked and handed
- * on, those of the next wait, those of later ones make the node ask how far the sender is, and those of decided heights
- * are answered with the certificate (consensus.md, Blocks).
+ * Routes consensus messages by height (consensus.md, Blocks). Messages for the current height are verified and passed
+ * to consensus, those for the next height are buffered, those for later heights trigger a status request to the sender,
+ * and those for committed heights are answered with the commit certificate.
  */
 final class ConsensusRouter {
     /**
-     * A peer is not answered again for this long: a late member resends all its messages together, and needs one
-     * certificate for it, which may be a hundred times as long as what it answers.
+     * The minimum time between replies to a lagging peer. It resends all its messages at once and needs only one
+     * certificate, which may be a hundred times as large as the message that it answers.
      */
     private static final Duration LATE_ANSWERS_PAUSE = Duration.ofMillis(250);
 
-    /** A peer is not asked how far its chain goes for this long because of its messages of later heights. */
+    /** The minimum time between status requests that a peer's messages for other heights trigger. */
     private static final Duration QUESTIONS_PAUSE = Duration.ofSeconds(1);
 
     private final PublicKey own;
@@ -69,15 +69,15 @@ final class ConsensusRouter {
         this.asked = new PeerPause(QUESTIONS_PAUSE, step);
     }
 
-    /** A proposal or vote of a peer that speaks consensus. */
+    /** Handles a proposal, vote or certificate from a peer that supports consensus. */
     void received(ConnectionId from, ConsensusMessage message, long height) {
         long next = chain.height() + 1;
         if (driver.isDeciding(height) || driver.isLastDecided(height)) {
             check(from, message, height);
         } else if (height == next || height == next + 1) {
             early.keep(from, height, message);
-            // A late voter's votes are answered with the certificate. Others would wait for the
-            // block after it, which never comes if the one they lack has made them a voter.
+            // A lagging voter gets the certificate in reply to its votes. A non-voter would wait
+            // for the following block, which never comes if the missing one made it a voter.
             if (height > next && !chain.members().contains(own)) {
                 askHeight(from);
             }
@@ -98,24 +98,24 @@ final class ConsensusRouter {
         }
     }
 
-    /** A connection is gone. */
+    /** Drops the state of a closed connection. */
     void forget(ConnectionId connection) {
         early.forget(connection);
         asked.forget(connection);
         answered.forget(connection);
     }
 
-    /** Hands on what waited for the height that begins now. */
+    /** Delivers the buffered messages of the height that is starting. */
     void begun(long height) {
         early.take(height).forEach(waited -> check(waited.from(), waited.message(), height));
     }
 
-    /** Says that these certificates will be checked soon. */
+    /** Hints to the signature verifier that this certificate will be verified soon. */
     void expect(CommitCertificate certificate) {
         verifier(certificate.height()).expect(certificate);
     }
 
-    /** Why a certificate of any height does not hold, or nothing when a quorum of the members signed it. */
+    /** Returns why a certificate of any height is invalid, or empty if a quorum of the voters signed it. */
     Optional<String> faultOf(CommitCertificate certificate) {
         if (chain.recovery().certifies(certificate)) {
             return Optional.empty();
@@ -124,8 +124,8 @@ final class ConsensusRouter {
     }
 
     /**
-     * Why a certificate does not prove that its height was reached. Who the masternodes of a far height are is not
-     * known before the blocks below it: there it is enough that an honest one of those known has signed.
+     * Returns why a certificate does not prove that its height was reached. The voters of a distant height are unknown
+     * until the blocks below it arrive, so there it is enough that one honest known voter has signed.
      */
     Optional<String> faultOfProof(CommitCertificate certificate) {
         if (chain.recovery().awaited().isPresent()) {
@@ -140,8 +140,8 @@ final class ConsensusRouter {
     }
 
     /**
-     * Why the certificate of a backfilled block does not hold. The hashes above prove the block, but this node will serve the
-     * certificate to others. Its voters are not known, so it must hold for one of the sets that are kept.
+     * Returns why the certificate of a backfilled block is invalid. The hash chain proves the block, but this node will
+     * serve the certificate to others. Its voters are unknown, so it must be valid for one of the retained voter sets.
      */
     Optional<String> faultOfOld(CommitCertificate certificate) {
         Membership membership = chain.membership();
@@ -161,7 +161,7 @@ final class ConsensusRouter {
         return faultOf(new ConsensusVerifier(context, signatures).verify(certificate)).isEmpty();
     }
 
-    /** Why a certificate does not show that an honest one of the known voters has signed it. */
+    /** Returns why a certificate does not prove that at least one honest known voter signed it. */
     Optional<String> faultOfWitnesses(CommitCertificate certificate) {
         return faultOf(verifier(certificate.height()).verifyWitnesses(certificate));
     }
@@ -219,7 +219,7 @@ final class ConsensusRouter {
         passing.pass(from, PublicKey.fromHex(author), new Signature(signature), message);
     }
 
-    /** Whether the message was good. */
+    /** Verifies a message and passes it to consensus. Returns whether it was valid. */
     private <T, V> boolean handOn(
             ConnectionId from,
             long height,
@@ -243,7 +243,7 @@ final class ConsensusRouter {
         return false;
     }
 
-    /** Who sends messages of a height decided long ago lacks its block. */
+    /** Sends the certificate of a committed height to a peer that is still voting at that height. */
     private void answerLate(ConnectionId from, long height) {
         chain.block(height)
                 .filter(found -> found.height() > 0)

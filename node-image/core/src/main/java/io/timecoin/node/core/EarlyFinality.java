@@ -8,19 +8,19 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Approvals and lock reports of the next set of masternodes, until this node has the block that makes it. What is beyond
- * {@link #LIMIT} is dropped, the oldest first, and comes again.
+ * Buffers approvals and lock reports for the next voter set until this node has the block that starts that set. Beyond
+ * {@link #LIMIT} the oldest are dropped; their senders resend them.
  */
 final class EarlyFinality {
-    /** Of all peers together; approvals of a second, mostly. */
+    /** The limit for all peers together: about one second of approvals. */
     static final int LIMIT = 256;
 
     private final Deque<Early> waiting = new ArrayDeque<>();
 
-    /** A message and the connection it came over. */
+    /** A message and the connection on which it arrived. */
     record Early(ConnectionId from, long set, FinalityMessage message) {}
 
-    /** Keeps a message of the next set; those of other sets are of no use. */
+    /** Buffers a message for the next voter set, and ignores one for any other set. */
     void keep(ConnectionId from, long set, long current, FinalityMessage message) {
         if (set == current + 1) {
             waiting.add(new Early(from, set, message));
@@ -30,7 +30,7 @@ final class EarlyFinality {
         }
     }
 
-    /** Hands over what waited for a set that has begun. */
+    /** Removes and returns the messages whose voter set has started. */
     List<Early> take(long current) {
         List<Early> due = new ArrayList<>(waiting);
         due.removeIf(early -> early.set() > current);

@@ -10,24 +10,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Consensus messages for the two heights that this node decides next, kept until it gets there (consensus.md, Blocks).
- * Members do not all commit at the same moment, so the first messages of a height may come early. Each connection has
- * room for {@link #PER_CONNECTION} of a height; what is beyond is dropped and comes again with the peer's next resend.
+ * Buffers consensus messages for the next two heights until this node reaches them (consensus.md, Blocks). Voters do
+ * not all commit at the same moment, so the first messages of a height may arrive early. Each connection may buffer
+ * {@link #PER_CONNECTION} messages per height; further ones are dropped and arrive again with the peer's next resend.
  */
 final class EarlyMessages {
     /** A proposal and two votes for each of the first rounds of a height, with room to spare. */
     static final int PER_CONNECTION = 16;
 
-    /** A member leads one of the first rounds at most, and a proposal may have the size of a block. */
+    /** A voter leads at most one of the first rounds, and a proposal may be as large as a block. */
     static final int PROPOSALS_PER_CONNECTION = 1;
 
     private final NavigableMap<Long, SortedMap<ConnectionId, List<ConsensusMessage>>> waiting =
             new TreeMap<>();
 
-    /** A message and the connection it came over. */
+    /** A message and the connection on which it arrived. */
     record Early(ConnectionId from, ConsensusMessage message) {}
 
-    /** Keeps a message of the height above the head or the one after. */
+    /** Buffers a message for one of the two heights above the head. */
     void keep(ConnectionId from, long height, ConsensusMessage message) {
         waiting.headMap(height - 1).clear();
         List<ConsensusMessage> messages =
@@ -44,7 +44,7 @@ final class EarlyMessages {
         return messages.stream().filter(BlockProposal.class::isInstance).count();
     }
 
-    /** Hands over what waited for a height, in the order of connections and arrival. */
+    /** Removes and returns the messages for a height, ordered by connection and then by arrival. */
     List<Early> take(long height) {
         List<Early> taken =
                 waiting.getOrDefault(height, new TreeMap<>()).entrySet().stream()
@@ -56,7 +56,7 @@ final class EarlyMessages {
         return taken;
     }
 
-    /** The connection is gone; whoever was at its other end sends again. */
+    /** Drops the messages of a closed connection; the peer resends them. */
     void forget(ConnectionId connection) {
         waiting.values().forEach(messages -> messages.remove(connection));
     }

@@ -38,13 +38,13 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Brings {@link Finality} together with the chain and the peers. */
+/** Connects the {@link Finality} state machine to the chain and the peers. */
 final class FinalityDriver implements FinalityChain {
 
-    /** Bytes of a block that are not spends: header, coinbase and list of rewards, for each member at most. */
+    /** The maximum bytes that each masternode adds to a block's coinbase and reward list. */
     private static final long MEMBER_BYTES = 128;
 
-    /** The header, the frame of the coinbase and its commitment take no more than so many members. */
+    /** The header, the coinbase frame and its commitment take at most this many times {@link #MEMBER_BYTES}. */
     private static final long FIXED_PARTS = 3;
 
     private final LocalChain chain;
@@ -65,7 +65,7 @@ final class FinalityDriver implements FinalityChain {
     private List<Hash> lackedByBlocks = List.of();
     private List<Hash> lackedByProposals = List.of();
 
-    /** @param mayApprove whether this node has caught up and its key may sign */
+    /** Creates the driver; {@code mayApprove} returns whether this node has caught up and its key may sign. */
     FinalityDriver(
             NodeSettings settings,
             LocalChain chain,
@@ -136,7 +136,7 @@ final class FinalityDriver implements FinalityChain {
         return mayApprove.getAsBoolean();
     }
 
-    /** What is pending and final, for those who ask. */
+    /** Returns the state machine, for queries about pending and final transactions. */
     Finality state() {
         return finality;
     }
@@ -145,7 +145,7 @@ final class FinalityDriver implements FinalityChain {
         feed(new FinalityEvent.Started());
     }
 
-    /** A masternode that has restarted learns at once of the payments that it missed: clients may spend them next. */
+    /** Sends a voter the newest approvals: after a restart it lacks payments that clients may spend next. */
     void peerReady(ConnectionId connection, PeerInfo peer) {
         longChains.peerReady(peer);
         if (peers.isMember(connection) && peers.speaksFinality(connection)) {
@@ -161,7 +161,7 @@ final class FinalityDriver implements FinalityChain {
         feed(new FinalityEvent.Submitted(ticket, transaction));
     }
 
-    /** Has this masternode approve the probe within seconds. */
+    /** Has this masternode approve the liveness probe within seconds. */
     void probe() {
         feed(new FinalityEvent.ProbeRequested());
     }
@@ -171,7 +171,7 @@ final class FinalityDriver implements FinalityChain {
         feed(new FinalityEvent.TimerFired(timer));
     }
 
-    /** A probe goes to all peers, so one serves all the connections that a start makes. */
+    /** A probe goes to all peers, so one is enough for all the connections that are opened at startup. */
     private void probeUnlessDialling() {
         if (owesProbe && !peers.isDialling()) {
             owesProbe = false;
@@ -179,7 +179,7 @@ final class FinalityDriver implements FinalityChain {
         }
     }
 
-    /** What came for the next set too early can be checked now. */
+    /** Applies a committed block, then processes the buffered messages of a voter set that it starts. */
     void committed(Block block) {
         feed(new FinalityEvent.Committed(block));
         early.take(set()).forEach(waited -> received(waited.from(), waited.message()));
@@ -189,7 +189,7 @@ final class FinalityDriver implements FinalityChain {
         feed(stated);
     }
 
-    /** A peer passes a transaction on; those of masternodes reach the other masternodes without this node. */
+    /** Handles a gossiped transaction. One that a voter sent is not relayed: it reaches the other voters directly. */
     void received(ConnectionId from, TransactionBroadcast broadcast) {
         feed(new FinalityEvent.Gossiped(broadcast.transaction(), !peers.isMember(from)));
     }
@@ -204,7 +204,7 @@ final class FinalityDriver implements FinalityChain {
         }
     }
 
-    /** What a block of this node's is to carry in a round. */
+    /** Selects the transactions for this node's block in a round. */
     BlockContent includable(int round) {
         long rest = MEMBER_BYTES * (chain.membership().registered().size() + FIXED_PARTS);
         Duration sinceSlot = Duration.between(genesis.slotTime(chain.height() + 1), step.now());
@@ -212,13 +212,13 @@ final class FinalityDriver implements FinalityChain {
         return finality.contents().includable(step.now(), bytes, longChains.fitBlocks());
     }
 
-    /** Asks for what keeps this node from voting for blocks, instead of what it asked for before. */
+    /** Requests the certificates that this node needs to vote for blocks, replacing the previous request. */
     void request(List<Hash> txids) {
         lackedByBlocks = txids;
         requestLacking();
     }
 
-    /** The same for what keeps it from rebuilding compact proposals. */
+    /** Requests the transactions that compact proposals are missing, replacing the previous request. */
     void requestProposed(List<Hash> txids) {
         lackedByProposals = txids;
         requestLacking();
@@ -237,7 +237,7 @@ final class FinalityDriver implements FinalityChain {
     private void receivedProofs(ConnectionId from, List<FinalityProof> proofs) {
         int before = finality.size().transactions();
         proofs.forEach(proof -> receivedProof(from, proof));
-        // An answer holds few payments, and a node that was away may lack thousands.
+        // A response holds few payments, and a node that was offline may be missing thousands.
         if (finality.size().transactions() > before) {
             finality.askForUnknown().ifPresent(this::perform);
         }
@@ -287,8 +287,7 @@ final class FinalityDriver implements FinalityChain {
 
     private void receivedProof(ConnectionId from, FinalityProof proof) {
         Transaction transaction = proof.transaction();
-        // A certificate of a set that is not known proves nothing; its transaction may be one that
-        // is lacking.
+        // A certificate of an unknown set proves nothing, but its transaction may be a missing one.
         Optional<FinalityCertificate> certificate =
                 proof.certificate()
                         .map(data -> FinalityWire.parse(transaction.txid(), data))
@@ -322,7 +321,7 @@ final class FinalityDriver implements FinalityChain {
         }
     }
 
-    /** What is wrong with a certificate of a set that is known. */
+    /** Returns why a certificate of a known voter set is invalid, if it is. */
     private Optional<String> faultOf(FinalityCertificate certificate) {
         return setOf(certificate.set())
                 .flatMap(members -> verifier(certificate.set(), members).faultOf(certificate));

@@ -15,7 +15,7 @@ import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import java.util.List;
 import java.util.Optional;
 
-/** The ready peers as transactions see them: all take transactions, and those that can, approvals too. */
+/** Sends transactions to all ready peers, and finality messages to those that support them. */
 final class FinalityPeers {
     private final PeerTable table;
     private final LocalChain chain;
@@ -44,7 +44,7 @@ final class FinalityPeers {
                 .isPresent();
     }
 
-    /** Passes a transaction on, also to reference nodes as far as they bear it. */
+    /** Relays a transaction, including to reference nodes if their rate and size limits allow it. */
     void relay(TransactionBroadcast broadcast) {
         List<ConnectionId> all = table.ready();
         List<ConnectionId> ours = table.ready(peer -> !peer.isReference());
@@ -62,7 +62,7 @@ final class FinalityPeers {
         send(Capability.FINALITY, message);
     }
 
-    /** What only those understand who know that sets change. */
+    /** Broadcasts a message to the peers that support voter set changes. */
     void broadcastToMembers(FinalityMessage message) {
         send(Capability.MEMBERSHIP, message);
     }
@@ -74,7 +74,7 @@ final class FinalityPeers {
         }
     }
 
-    /** Asks one of the masternodes, another one at each call; any where none of them is connected. */
+    /** Requests transactions from the given voters in rotation, or from any voter if none is connected. */
     void ask(List<Hash> txids, List<PublicKey> from) {
         List<ConnectionId> known = from.stream().flatMap(key -> connection(key).stream()).toList();
         List<ConnectionId> to =
@@ -90,7 +90,7 @@ final class FinalityPeers {
         }
     }
 
-    /** The other masternodes that can be asked. */
+    /** Returns the other voters that are connected and support finality messages. */
     List<PublicKey> reachableMembers() {
         return chain.members().members().stream()
                 .map(Member::publicKey)
@@ -98,7 +98,7 @@ final class FinalityPeers {
                 .toList();
     }
 
-    /** The key of a peer that has proved one. */
+    /** Returns the key of a peer, if it has authenticated. */
     Optional<PublicKey> key(ConnectionId connection) {
         return table.peer(connection).flatMap(PeerInfo::publicKey);
     }

@@ -19,23 +19,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Approvals and certificates as messages and back. */
+/** Converts approvals, lock reports and finality certificates to and from wire messages. */
 final class FinalityWire {
     /**
-     * Bytes of transactions and certificates in one answer, in binary form: as decimal arrays they take five times as
-     * much. So small that votes do not wait long behind it.
+     * The binary size limit of the transactions and certificates in one response; as JSON arrays they take five times
+     * as much. It is small so that votes do not wait long behind a response.
      */
     private static final long ANSWER_BYTES = 64 * 1024;
 
-    /** Bytes of an approval in binary form without its path: key and signature. */
+    /** The binary size of an approval without its Merkle path: key and signature. */
     private static final long APPROVAL_BYTES = 96;
 
-    /** Bytes of a level of a path in binary form: a hash and its side. */
+    /** The binary size of one level of a Merkle path: a hash and its side. */
     private static final long STEP_BYTES = 33;
 
     private FinalityWire() {}
 
-    /** The requested transactions that this node has, with their certificates, as far as one answer holds them. */
+    /** Returns the known requested transactions with their certificates, up to the response size limit. */
     static List<FinalityProof> answer(List<Hash> txids, PoolView contents) {
         List<FinalityProof> proofs = new ArrayList<>();
         long bytes = 0;
@@ -63,7 +63,7 @@ final class FinalityWire {
                 batch.set(), batch.txids(), batch.voter(), batch.signature());
     }
 
-    /** Nothing where the message approves nothing. */
+    /** Parses approvals; returns empty if the message has no txids. */
     static Optional<ApprovalBatch> parse(TransactionApprovals approvals) {
         return approvals.txids().isEmpty()
                 ? Optional.empty()
@@ -87,7 +87,7 @@ final class FinalityWire {
                 report.takenOver());
     }
 
-    /** Nothing where the part cannot be one of a report. */
+    /** Parses one part of a lock report; returns empty if its part numbers are out of range. */
     static Optional<LockReport> parse(LockReports report) {
         boolean possible =
                 report.part() >= 0

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node that knows of its network no more than the hash of the genesis: it connects with its peers as every node does,
- * for a handshake compares hashes, and asks them for the text. Whoever answers is believed only as far as the hash goes.
+ * Fetches the genesis from peers for a node that knows only its hash. The hash is enough for the handshake, so the node
+ * connects as usual and requests the genesis. A response is accepted only if its hash matches.
  */
 public final class GenesisSearch {
     private final Step<NodeEffect> step = new Step<>();
@@ -31,20 +31,20 @@ public final class GenesisSearch {
     private final Hash wanted;
     private Optional<Genesis> found = Optional.empty();
 
-    /** @param local who this node is; its genesis is the one that is looked for */
+    /** Creates a state machine that fetches the genesis whose hash {@code local} names. */
     public GenesisSearch(PeerSettings settings, LocalNode local, SignatureVerifier signatures) {
         this.peers = new PeerTable(settings, local, signatures, List.of());
         this.wanted = local.genesis();
     }
 
-    /** Takes one event at the given time and says what is to be done about it, in order. */
+    /** Handles one event at the given time and returns the effects to perform, in order. */
     public List<NodeEffect> step(NodeEvent event, Instant now) {
         step.begin(now);
         switch (event) {
             case NodeEvent.Peers(var peerEvent) -> performer.perform(peers.step(peerEvent, now));
             case NodeEvent.TimerFired(NodeTimer.Peers(var timer)) ->
                     performer.perform(peers.step(new PeerEvent.TimerFired(timer), now));
-            // Nothing but connections happens before there is a chain.
+            // Without a chain, only connection events matter.
             case NodeEvent.TimerFired _,
                     NodeEvent.Started _,
                     NodeEvent.Submitted _,
@@ -57,7 +57,7 @@ public final class GenesisSearch {
         return step.end();
     }
 
-    /** The genesis, once a peer has told it. */
+    /** Returns the genesis, once a peer has sent it. */
     public Optional<Genesis> found() {
         return found;
     }

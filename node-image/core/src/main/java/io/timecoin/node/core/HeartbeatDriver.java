@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Brings heartbeats and attestations to the ready peers and takes theirs; reference nodes know none of the names in them. */
+/** Sends and receives heartbeats and attestations. Reference nodes do not know the masternodes named in them. */
 final class HeartbeatDriver {
-    /** A standby hands each heartbeat to so many voters, which relay it to all others. */
+    /** A standby sends each heartbeat to this many voters, which relay it to the others. */
     private static final int RELAYS = 4;
 
-    /** A new standby waits so long with its first heartbeat, until the voters have its registration too. */
+    /** A new standby delays its first heartbeat this long, until the voters have its registration too. */
     private static final Duration FIRST_AFTER = Duration.ofSeconds(1);
 
     private final PublicKey own;
@@ -68,9 +68,9 @@ final class HeartbeatDriver {
     }
 
     /**
-     * An interval begins; the masternodes hear what this one counts.
+     * Starts a heartbeat interval and sends this node's heartbeat with its missed slot count.
      *
-     * @param isSynced a standby signs a heartbeat only while it has caught up
+     * @param isSynced whether the node has caught up; a standby sends no heartbeat otherwise
      */
     void due(SlotCount slots, boolean isSynced) {
         isFirstDue = false;
@@ -90,7 +90,7 @@ final class HeartbeatDriver {
         step.add(new NodeEffect.Arm(new NodeTimer.HeartbeatDue(), heartbeats.interval()));
     }
 
-    /** A standby that has just registered or caught up does not wait a whole interval to say so. */
+    /** Schedules an early heartbeat for a standby that has just registered or caught up. */
     void recheck(boolean isSynced) {
         if (newest.isEmpty() && !isFirstDue && isSynced && isStandby(own)) {
             isFirstDue = true;
@@ -98,7 +98,7 @@ final class HeartbeatDriver {
         }
     }
 
-    /** Other voters each time, so that no few of them can hide a standby; and the peers that do not vote. */
+    /** Picks the non-voters and a few voters. The voters rotate, so that no small group can censor a standby. */
     private List<ConnectionId> relays(Heartbeat heartbeat) {
         List<ConnectionId> voters = new ArrayList<>(peers.ready(this::isVoter));
         Collections.rotate(voters, heartbeat.hash().hashCode());
@@ -110,14 +110,14 @@ final class HeartbeatDriver {
                 .toList();
     }
 
-    /** A new peer gets the newest heartbeat at once, so that neither side waits an interval after a restart. */
+    /** Sends a new peer the newest heartbeat at once, so that neither side waits an interval after a restart. */
     void peerReady(ConnectionId connection, PeerInfo peer) {
         newest.filter(_ -> peer.publicKey().isPresent())
                 .ifPresent(signed ->
                         step.add(new Act.Send(connection, toWire(signed, Optional.empty()))));
     }
 
-    /** A block has changed the voters or the standbys. */
+    /** Updates the voters and standbys after a block. */
     void membersChanged() {
         heartbeats.membersChanged(chain.members());
         heartbeats.standBy(chain.membership().standby(own));
@@ -173,7 +173,7 @@ final class HeartbeatDriver {
         }
     }
 
-    /** Whoever has proven a key can speak for it, and masternodes pass on what others sign: nobody else costs a check. */
+    /** Accepts a message only from its authenticated author or a relaying voter, so others cost no signature check. */
     private boolean speaksFor(ConnectionId connection, PublicKey author) {
         return peers.peer(connection)
                 .flatMap(PeerInfo::publicKey)

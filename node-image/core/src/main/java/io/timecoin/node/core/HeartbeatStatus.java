@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Which masternodes are active and how the tiers keep up, for people and operators. */
+/** Builds the masternode activity and per-tier statistics of the node's status. */
 record HeartbeatStatus(HeartbeatDriver heartbeats, MemberActivity activity) {
     List<NodeStatus.MemberActivity> members(Instant now) {
         return heartbeats.view().stream()
@@ -48,7 +48,7 @@ record HeartbeatStatus(HeartbeatDriver heartbeats, MemberActivity activity) {
         return views.stream().mapToDouble(figure).average().orElse(0);
     }
 
-    /** By verified heartbeats; until the first one, which takes an interval after a start, by what it signs. */
+    /** Uses verified heartbeats, or the masternode's signatures until the first one, an interval after startup. */
     private boolean isActive(HeartbeatView view, Instant now) {
         return view.verifiedAt().isPresent()
                 ? view.isActive(now)

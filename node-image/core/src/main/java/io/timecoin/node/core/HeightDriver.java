@@ -29,11 +29,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Runs consensus height after height on top of the chain: the height being decided, and the one decided last, which
- * still collects precommits and answers those who have not decided it yet (consensus.md, Blocks).
+ * Runs consensus for one height after another (consensus.md, Blocks). It holds the current height and the last decided
+ * one, which still collects precommits and sends its certificate to lagging voters.
  */
 final class HeightDriver {
-    /** Longest wait for a slot without a look at the clock, which may be put right meanwhile. */
+    /** The longest wait for a slot before the clock is read again, because it may have been corrected. */
     private static final Duration LOOK_AT_CLOCK = Duration.ofSeconds(10);
 
     private final NodeSettings settings;
@@ -55,10 +55,10 @@ final class HeightDriver {
     private boolean byCertificate;
     private int reportedRound;
 
-    /** Why this node signs nothing any more. */
+    /** Why this node has stopped signing permanently. */
     private Optional<String> halted = Optional.empty();
 
-    /** Why this node signs nothing until a recovery is complete. */
+    /** Why this node has stopped signing until a recovery is complete. */
     private Optional<String> suspended = Optional.empty();
 
     HeightDriver(
@@ -86,19 +86,19 @@ final class HeightDriver {
         this.abstention = new Abstention(chain, own.publicKey(), found, step);
     }
 
-    /** Whether nothing speaks against approvals with this node's key, if it is a masternode's. */
+    /** Whether this node's key may approve payments, provided that it is a voter's. */
     boolean mayApprove() {
         return halted.isEmpty()
                 && suspended.isEmpty()
                 && abstention.allowsApprovals(chain.height());
     }
 
-    /** What this node's key has signed, and what follows from it. */
+    /** Returns the double-signing protection of this node's key. */
     Abstention abstention() {
         return abstention;
     }
 
-    /** Takes part in no height while there is a reason, and afterwards continues from its record. */
+    /** Suspends consensus while a reason is present. Afterwards the node resumes from its consensus record. */
     void suspend(Optional<String> reason) {
         suspended = reason;
         deciding = deciding.filter(_ -> reason.isEmpty());
@@ -108,7 +108,7 @@ final class HeightDriver {
         return suspended;
     }
 
-    /** The node holds a block that an accepted recovery contradicts. */
+    /** Halts the node because it holds a block that an accepted recovery contradicts. */
     void conflictsWith(RecoveryId id) {
         if (halted.isEmpty()) {
             deciding = Optional.empty();
@@ -118,14 +118,14 @@ final class HeightDriver {
         }
     }
 
-    /** Looks again at blocks that waited for certificates. */
+    /** Rechecks the blocks that are waiting for certificates. */
     void recheck() {
         for (ConsensusEvent verdict : checks.due()) {
             feed(verdict);
         }
     }
 
-    /** Does not wait for the proposals of leaders that are absent. */
+    /** Skips the wait for the proposals of absent leaders. */
     void skipAbsentLeaders(Predicate<ConsensusView> isAbsent) {
         if (deciding.isEmpty() || deciding.get().currentStep() != ConsensusStep.PROPOSE) {
             return;
@@ -140,9 +140,7 @@ final class HeightDriver {
                 });
     }
 
-    /**
-     * Begins the height above the head, unless it has begun. Its slot opens by a timer, at once if its time has come.
-     */
+    /** Starts the next height unless it has started. A timer opens its slot, at once if the slot time has passed. */
     void begin() {
         HeightContext next = chain.next();
         if (halted.isPresent() || suspended.isPresent() || isDeciding(next.height())) {
@@ -171,7 +169,7 @@ final class HeightDriver {
                         atMost.isNegative() ? Duration.ZERO : atMost));
     }
 
-    /** The chain grew by a fetched block: what was being decided may have been decided by others. */
+    /** Abandons the current height if block sync has committed it. */
     void overtaken() {
         deciding = deciding.filter(current -> current.height() > chain.height());
     }
@@ -180,7 +178,7 @@ final class HeightDriver {
         return deciding.filter(current -> current.height() == height).isPresent();
     }
 
-    /** The time to look whether the slot of the height has opened. */
+    /** Opens the slot of the height if its time has come, and otherwise rearms the timer. */
     void slotDue(long height) {
         if (!isDeciding(height)) {
             return;
@@ -203,7 +201,7 @@ final class HeightDriver {
         }
     }
 
-    /** A checked message for the height being decided, or for the one decided last. */
+    /** Handles a verified message for the current height or the last decided one. */
     void received(long height, ConsensusEvent event) {
         if (event instanceof ConsensusEvent.VoteReceived(Verified<Vote> vote)) {
             seen(vote.message());
@@ -220,18 +218,18 @@ final class HeightDriver {
         }
     }
 
-    /** A block of the height being decided that others vote for, if this node has it. */
+    /** Returns a block of the current height, if this node has it. */
     Optional<Block> block(long height, Hash hash) {
         return deciding.filter(current -> current.height() == height)
                 .flatMap(current -> current.block(hash));
     }
 
-    /** Where the height stands that is being decided, or was decided last. */
+    /** Returns the round, step and leader of the current height; empty between heights. */
     Optional<ConsensusView> view() {
         return deciding.map(HeightConsensus::view);
     }
 
-    /** Whether the height was decided last, by consensus, and still answers. */
+    /** Whether the height is the head, was decided by consensus on this node, and so still handles messages. */
     boolean isLastDecided(long height) {
         return lastDecided(height).isPresent();
     }
@@ -244,7 +242,7 @@ final class HeightDriver {
         return halted.isPresent();
     }
 
-    /** Why this node signs nothing any more, if so. */
+    /** Returns why this node has stopped signing permanently, if it has. */
     Optional<String> halted() {
         return halted;
     }
@@ -264,7 +262,7 @@ final class HeightDriver {
                 .ifPresent(this::reportRound);
     }
 
-    /** A timeout that comes too late has no effects. */
+    /** Performs the effects and reports a timeout, unless it was stale and had none. */
     private void perform(ConsensusEvent event, List<ConsensusEffect> effects) {
         if (event instanceof ConsensusEvent.TimeoutFired(var timeout) && !effects.isEmpty()) {
             step.add(new NodeReport.TimedOut(timeout));
@@ -335,8 +333,8 @@ final class HeightDriver {
     }
 
     /**
-     * A certified block cannot be committed. If nothing is wrong with it, the outputs of this node are, and are made
-     * anew from the blocks: once, for if that does not help, nothing does.
+     * Handles a certified block that cannot be committed. If the block itself is sound, this node's UTXO set is corrupt
+     * and is rebuilt from the blocks. If the same block fails again after that, the node halts.
      */
     void refused(Block block, String reason) {
         if (halted.isPresent()) {
@@ -352,7 +350,7 @@ final class HeightDriver {
         step.add(new NodeEffect.Restart());
     }
 
-    /** The chain has rules of this number: a node that does not know them signs nothing more. */
+    /** Halts the node if this release does not support the rule set with this number. */
     void requireRules(int number) {
         if (halted.isEmpty()) {
             rules.obstacle(number)

@@ -43,9 +43,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The chain as this node holds it: its head, what may follow it, and what committing a block means. */
+/** This node's view of the chain. It holds the head and the voter set, and builds, validates and commits blocks. */
 final class LocalChain implements BlockSource, RecoveryChain {
-    /** Blocks in memory: the head, and the one that its votes build upon. A full one takes some 12 MB. */
+    /** Blocks kept in memory: the head and the one that its votes build on. A full block takes about 12 MB. */
     private static final int WHOLE_BLOCKS = 2;
 
     private final Genesis genesis;
@@ -56,23 +56,23 @@ final class LocalChain implements BlockSource, RecoveryChain {
     private final BlockSource stored;
     private final RecoveryTracker recovery;
 
-    /** The outputs of the store with what this step has committed, which is written at its end. */
+    /** The stored UTXO set plus the changes of the current step, which are written when the step ends. */
     private final UtxoOverlay unspent;
 
     /** The highest blocks, newest first. They are served from here until the store has written them. */
     private final Deque<CertifiedBlock> recent = new ArrayDeque<>();
 
-    /** Of the highest blocks, newest first. */
+    /** The certificates of the highest blocks, newest first. */
     private final Deque<CommitCertificate> certificates = new ArrayDeque<>();
 
     private final List<Block> committed = new ArrayList<>();
     private ChainState head;
     private Membership membership;
 
-    /** Who decided the head; after a start taken to be who decides the next height. */
+    /** The voters that decided the head. After startup they are assumed to be those of the next height. */
     private MemberSet decidedBy;
 
-    /** The block checked last: consensus asks for the verdict first and commits later. */
+    /** The last validation result, cached because consensus validates a block first and commits it later. */
     private Optional<Checked> checked = Optional.empty();
 
     private record Checked(Hash parent, Block block, BlockVerdict verdict) {}
@@ -108,33 +108,33 @@ final class LocalChain implements BlockSource, RecoveryChain {
         }
     }
 
-    /** A new step begins: what the one before committed has been written. */
+    /** Starts a new step. The changes of the previous step have been written. */
     void beginStep() {
         unspent.clear();
     }
 
-    /** The voters of the height above the head. */
+    /** Returns the voters of the next height. */
     MemberSet members() {
         return membership.set();
     }
 
-    /** The masternodes of that height, of the sets before, and who waits to join or leave. */
+    /** Returns the masternodes of the next height, the earlier voter sets, and the pending joins and departures. */
     @Override
     public Membership membership() {
         return membership;
     }
 
-    /** Whether the key decides the height above the head, or decided the head: its votes for that may still come. */
+    /** Whether the key votes at the next height, or voted on the head, for which its votes may still arrive. */
     boolean isVoter(PublicKey key) {
         return membership.set().contains(key) || decidedBy.contains(key);
     }
 
-    /** Whether the masternodes may change, so that those of far heights are not known. */
+    /** Whether the voter set can change, so that the voters of distant heights are unknown. */
     boolean mayChangeMembers() {
         return genesis.admission() != AdmissionRule.CLOSED || membership.number() > 0;
     }
 
-    /** The recovery records that this chain follows, and this node's part in them. */
+    /** Returns the tracker of this chain's recoveries and of this node's role in them. */
     RecoveryTracker recovery() {
         return recovery;
     }
@@ -147,19 +147,19 @@ final class LocalChain implements BlockSource, RecoveryChain {
         return transactionRules;
     }
 
-    /** The number of the rules of the head, which a later release may have committed. */
+    /** Returns the rule set number of the head, which a later release may have committed. */
     int rulesNumber() {
         return head.height() == 0
                 ? RuleSet.FIRST.number()
                 : recent.getFirst().block().header().version();
     }
 
-    /** The rules of the head, or the last before them that this release knows. */
+    /** Returns the rule set of the head, or the newest supported one if this release does not know it. */
     RuleSet rules() {
         return RuleSet.of(rulesNumber()).orElse(RuleSet.NEWEST);
     }
 
-    /** The outputs that are unspent after the head. */
+    /** Returns the UTXO set after the head. */
     UtxoSource unspent() {
         return unspent;
     }
@@ -173,7 +173,7 @@ final class LocalChain implements BlockSource, RecoveryChain {
         return head.height();
     }
 
-    /** The certificate of the head with all signatures that have come since; empty at height 0. */
+    /** Returns the head's certificate, including signatures that arrived after the commit; empty at height 0. */
     Optional<CommitCertificate> newestCertificate() {
         return Optional.ofNullable(recent.peekFirst())
                 .filter(block -> block.height() > 0)
@@ -184,7 +184,7 @@ final class LocalChain implements BlockSource, RecoveryChain {
         return List.copyOf(certificates);
     }
 
-    /** The hash of a block, unless it is pruned or above the head. */
+    /** Returns the hash of a block, unless it is pruned or above the head. */
     Optional<Hash> hash(long height) {
         return certificates.stream()
                 .filter(certificate -> certificate.height() == height)
@@ -193,17 +193,17 @@ final class LocalChain implements BlockSource, RecoveryChain {
                 .or(() -> block(height).map(found -> found.block().hash()));
     }
 
-    /** Hash of the block under one that is there. */
+    /** Returns the parent hash of the block at this height, or the zero hash if that block is not stored. */
     Hash below(long height) {
         return block(height).map(block -> block.block().header().previousHash()).orElse(Hash.ZERO);
     }
 
-    /** What is fixed about the height above the head. */
+    /** Returns the consensus context of the next height. */
     HeightContext next() {
         return context(head.height() + 1);
     }
 
-    /** What is fixed about a height; above the next one the hash below it is unknown, and with it the leaders. */
+    /** Returns the consensus context of a height. Beyond the next height, the parent hash and leaders are unknown. */
     HeightContext context(long height) {
         Hash previous =
                 height == head.height() + 1
@@ -219,9 +219,9 @@ final class LocalChain implements BlockSource, RecoveryChain {
     }
 
     /**
-     * Whether a block may follow the head, as consensus asks it.
+     * Validates a proposed block on top of the head.
      *
-     * @param known whether the form, the owners and the signatures of a transaction of this id have been checked
+     * @param known whether the form, owners and signatures of the transaction with this txid were already checked
      */
     Validity verdict(Block block, Predicate<Hash> known) {
         return switch (check(block, known)) {
@@ -232,9 +232,9 @@ final class LocalChain implements BlockSource, RecoveryChain {
     }
 
     /**
-     * Makes a block the new head. Its certificate has been checked.
+     * Makes a block the new head. The caller has verified its certificate.
      *
-     * @return why it cannot follow the head, or nothing when it does
+     * @return why the block cannot follow the head, or empty if it was committed
      */
     Optional<String> commit(CertifiedBlock certified, Predicate<Hash> known) {
         if (!isTrusted(certified.block())) {
@@ -270,7 +270,7 @@ final class LocalChain implements BlockSource, RecoveryChain {
     }
 
     /**
-     * Whether nothing is wrong with a certified block that this node cannot put onto its head: then its outputs are.
+     * Whether a certified block is sound and extends the head, so that a failure to commit it implies a bad UTXO set.
      */
     boolean shouldFollow(Block block) {
         return isTrusted(block)
@@ -282,14 +282,14 @@ final class LocalChain implements BlockSource, RecoveryChain {
         return trusted.filter(known -> !known.admits(block.height(), block.hash())).isEmpty();
     }
 
-    /** Hands over the blocks committed since the last call, from the lowest. */
+    /** Returns the blocks committed since the last call, lowest first. */
     List<Block> takeCommitted() {
         List<Block> taken = List.copyOf(committed);
         committed.clear();
         return taken;
     }
 
-    /** Keeps a certificate of the head that has more signatures than the one before. */
+    /** Replaces the head's certificate with one that has more signatures. */
     void growCertificate(CommitCertificate certificate) {
         certificates.removeFirst();
         remember(new CertifiedBlock(recent.removeFirst().block(), certificate));
@@ -329,7 +329,7 @@ final class LocalChain implements BlockSource, RecoveryChain {
         return Optional.of(digests);
     }
 
-    /** A recovery block is outside the block rules: the accepted record vouches for its hash. */
+    /** A recovery block is exempt from the block rules: the accepted recovery record vouches for its hash. */
     private BlockVerdict check(CertifiedBlock certified, Predicate<Hash> known) {
         Block block = certified.block();
         if (certified.certificate().round() != RecoveryId.ROUND

@@ -37,20 +37,20 @@ final class LongChains {
                 });
     }
 
-    /** Whether this node admits and approves new payments with more ancestors. */
+    /** Whether this node admits and approves new payments with more than 25 ancestors. */
     boolean areAllowed() {
         return chain.rules().allowsLongChains() || isNewNetwork();
     }
 
-    /** Whether a block may carry those that are final already: a masternode of release 1.0.0 could not vote for it. */
+    /** Whether a block may include such payments once they are final. Release 1.0.0 could not vote for that block. */
     boolean fitBlocks() {
         return chain.rules().allowsLongChains()
                 || others().allMatch(key -> supports.getOrDefault(key, true));
     }
 
     /**
-     * A new network has no earlier image to roll back to, so it need not wait for the blocks that activate the rule set. A
-     * payment needs a quorum that sees it so, and in an upgraded network the masternodes start with blocks.
+     * A new network has no earlier image to roll back to, so it need not wait for the rule set to activate. A payment
+     * needs a quorum that considers the network new, and the masternodes of an upgraded network start with blocks.
      */
     private boolean isNewNetwork() {
         return beganEmpty

@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which members this node has seen to sign, and when. It is this node's own view: whether a block is valid never
- * depends on it (consensus.md, Membership).
+ * Records when each voter was last seen to vote, approve or send a heartbeat. This is a local view: block validity
+ * never depends on it (consensus.md, Membership).
  */
 final class MemberActivity {
-    /** A member silent for longer does not count as active (api.md, Status). */
+    /** A voter that is silent for longer is not active (api.md, Status). */
     private static final Duration ACTIVE_FOR = Duration.ofMinutes(3);
 
     private final SortedMap<PublicKey, Long> signedHeights = new TreeMap<>();
@@ -27,28 +27,28 @@ final class MemberActivity {
     private final SortedMap<PublicKey, Instant> probes = new TreeMap<>();
     private final SortedMap<PublicKey, Long> approvedSets = new TreeMap<>();
 
-    /** It counts after the block of this height: only from then on is it silent if it signs nothing. */
+    /** Records that a voter joined after the block at this height, so that earlier blocks do not count as missed. */
     void joined(PublicKey member, long height) {
         signedHeight(member, height);
     }
 
-    /** A valid vote of the member came now. */
+    /** Records a valid vote. */
     void signed(PublicKey member, Instant now) {
         votes.put(member, now);
         signsOfLife.put(member, now);
     }
 
-    /** A new heartbeat of the member came now. */
+    /** Records a new heartbeat. */
     void heartbeat(PublicKey member, Instant now) {
         signsOfLife.put(member, now);
     }
 
-    /** The member's precommit of a block of this height was seen, now or in a certificate. */
+    /** Records a voter's precommit for a block at this height, received directly or in a certificate. */
     void signedHeight(PublicKey member, long height) {
         signedHeights.merge(member, height, Math::max);
     }
 
-    /** The batch came now. It approves payments, the probe, or both. */
+    /** Records an approval batch, which covers payments, the probe, or both. */
     void approved(ApprovalBatch batch, Instant now) {
         approvedSets.merge(batch.voter(), batch.set(), Math::max);
         boolean hasProbe = batch.txids().contains(ApprovalProbe.TXID);
@@ -60,36 +60,36 @@ final class MemberActivity {
         }
     }
 
-    /** Everyone who signed the certificate signed its height. */
+    /** Records the certificate's height for each of its signers. */
     void signedHeight(CommitCertificate certificate) {
         certificate
                 .signatures()
                 .forEach(signed -> signedHeight(signed.voter(), certificate.height()));
     }
 
-    /** 0 for none. */
+    /** Returns the highest height that the voter was seen to sign, or 0. */
     long lastSignedHeight(PublicKey member) {
         return signedHeights.getOrDefault(member, 0L);
     }
 
-    /** The newest set in which it was seen to approve; 0, which needs no lock handover, for none. */
+    /** Returns the newest voter set in which the voter was seen to approve, or 0, which needs no lock handover. */
     long lastApprovedSet(PublicKey member) {
         return approvedSets.getOrDefault(member, 0L);
     }
 
-    /** When its last vote came. */
+    /** Returns when the voter's last vote arrived. */
     Optional<Instant> lastSeen(PublicKey member) {
         return last(votes, member);
     }
 
-    /** Whether a vote or heartbeat of it came within three minutes. */
+    /** Whether a vote or heartbeat from the voter arrived in the last three minutes. */
     boolean isActive(Member member, Instant now) {
         return last(signsOfLife, member.publicKey())
                 .filter(last -> !last.isBefore(now.minus(ACTIVE_FOR)))
                 .isPresent();
     }
 
-    /** @param active whether it counts as active */
+    /** Returns the voter's entry in the node's status. */
     NodeStatus.MemberActivity status(Member member, boolean active) {
         PublicKey key = member.publicKey();
         return new NodeStatus.MemberActivity(

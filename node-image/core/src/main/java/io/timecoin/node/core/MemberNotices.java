@@ -18,9 +18,9 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Tells what this masternode says of itself, and keeps the newest that each of the others has said. */
+/** Publishes this voter's notice (its address and the rule set that it signals) and holds the others' newest ones. */
 final class MemberNotices {
-    /** Notices are repeated with each heartbeat, and hold as long: their author may run an earlier release by now. */
+    /** Notices are repeated with each heartbeat and expire after this time: their author may have been rolled back. */
     private static final Duration HOLDS = Duration.ofMinutes(3);
 
     private record Heard(MemberNotice notice, Instant at) {}
@@ -52,7 +52,7 @@ final class MemberNotices {
         this.step = step;
     }
 
-    /** Tells all peers where this masternode is, and that it agrees to these rules. */
+    /** Broadcasts this voter's address and the rule set that it signals. */
     void tell(int rules) {
         heard.values().removeIf(one -> one.at().plus(HOLDS).isBefore(step.now()));
         if (!chain.members().contains(own.publicKey())) {
@@ -70,7 +70,7 @@ final class MemberNotices {
         repeat();
     }
 
-    /** Tells all peers again what this masternode said last. */
+    /** Broadcasts this voter's last notice again. */
     void repeat() {
         List<ConnectionId> to = peers.ready(peer -> peer.hasCapability(Capability.NOTICES));
         if (!to.isEmpty()) {
@@ -86,7 +86,7 @@ final class MemberNotices {
         }
     }
 
-    /** Takes a notice, and says whether it is news. */
+    /** Handles a notice and returns whether it is new. */
     boolean received(ConnectionId from, MemberNotice notice) {
         Optional<MemberNotice> known =
                 Optional.ofNullable(heard.get(notice.author())).map(Heard::notice);
@@ -107,7 +107,7 @@ final class MemberNotices {
         return isNews;
     }
 
-    /** The highest number of rules that a masternode has agreed to lately. */
+    /** Returns the rule set number that a voter has signalled recently, or that of the first rule set. */
     int agreed(PublicKey member) {
         Optional<MemberNotice> notice =
                 member.equals(own.publicKey())

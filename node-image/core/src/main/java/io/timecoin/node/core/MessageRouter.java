@@ -27,7 +27,7 @@ import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.node.wire.UtxoMessage;
 import java.util.Optional;
 
-/** Brings each message of a peer to the part of the node that it is for. */
+/** Dispatches each peer message to the component that handles it. */
 record MessageRouter(
         LocalChain chain,
         PeerTable peers,
@@ -90,7 +90,7 @@ record MessageRouter(
         return peers.peer(connection).flatMap(PeerInfo::publicKey).filter(key::equals).isPresent();
     }
 
-    /** Only counts up to the same head can be compared. */
+    /** Missed slot counts are comparable only at the same height. */
     private void counted(ConnectionId from, SlotCount slots) {
         Optional<PublicKey> masternode =
                 peers.peer(from).flatMap(PeerInfo::publicKey).filter(chain.members()::contains);

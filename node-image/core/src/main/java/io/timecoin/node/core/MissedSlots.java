@@ -9,26 +9,23 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Slots of the chain whose block came after the next slot had opened. No block tells when it was committed, so whoever
- * sees it counts, and the masternodes agree on the count: each tells its own with its heartbeats, and where a quorum has,
- * the one in the middle holds. So it is the same everywhere and whoever was away, begins anew or has pruned learns it,
- * while fewer than a third cannot move it.
+ * Counts the slots whose block was committed after the next slot had opened. Blocks do not record their commit time, so
+ * each node counts what it sees. Voters send their count with each heartbeat, and a node adopts the median once a
+ * quorum has reported. All nodes thus converge, including those that were offline, reset or pruned, and fewer than a
+ * third of the voters cannot skew the count.
  *
- * <p>The first blocks of a chain are late until its masternodes are up: before the first in time no slot is missed.
+ * <p>The first blocks of a chain are late until its masternodes are up, so counting starts at the first timely block.
  */
 final class MissedSlots {
     private final Step<NodeEffect> step;
 
-    /** By how much others with the same head count more. */
+    /** For each voter at the same height, its count minus this node's. */
     private final SortedMap<PublicKey, Long> differences = new TreeMap<>();
 
     private long count;
     private boolean begun;
 
-    /**
-     * @param stored the count of an earlier process
-     * @param begun whether the chain has blocks already
-     */
+    /** Restores the persisted count; {@code begun} is whether the chain already has blocks. */
     MissedSlots(long stored, boolean begun, Step<NodeEffect> step) {
         this.count = stored;
         this.begun = begun;
@@ -40,9 +37,9 @@ final class MissedSlots {
     }
 
     /**
-     * Takes a block that this node saw decided, and says whether its slot was missed.
+     * Records a block that this node saw decided, and returns whether its slot was missed.
      *
-     * @param late whether the next slot had opened before
+     * @param late whether the next slot had already opened
      */
     boolean decided(boolean late) {
         boolean missed = late && begun;
@@ -53,11 +50,7 @@ final class MissedSlots {
         return missed;
     }
 
-    /**
-     * What a masternode counts that has the same head.
-     *
-     * @param quorum of the masternodes
-     */
+    /** Records the count of a voter at the same height, and adopts the median once a quorum has reported. */
     void told(PublicKey masternode, long theirs, int quorum) {
         differences.put(masternode, theirs - count);
         if (differences.size() + 1 < quorum) {

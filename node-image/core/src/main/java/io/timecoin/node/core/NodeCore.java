@@ -33,11 +33,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The whole node as one state machine: an event and the time go in, effects come out in the order in which they must
- * happen. It has no clock, thread, socket or disk; one owner calls it, one event after the other. Equal events give
- * equal effects.
+ * The whole node as one deterministic state machine: it takes an event and the time, and returns effects in the order
+ * in which they must be performed. It uses no clock, thread, socket or disk. A single owner thread calls it, one event
+ * at a time.
  *
- * <p>It composes the peer table, fetching of blocks and consensus.
+ * <p>It composes the peer table, block sync, consensus, finality, heartbeats, recovery and coordinated shutdown.
  */
 public final class NodeCore {
     private final Step<NodeEffect> step = new Step<>();
@@ -67,7 +67,7 @@ public final class NodeCore {
     private final MessageRouter router;
     private MemberSet membersSeen;
 
-    /** A node that goes on from what its store holds; it does nothing before {@link NodeEvent.Started}. */
+    /** Creates a node that resumes from its stored state. It does nothing until {@link NodeEvent.Started}. */
     public NodeCore(NodeSettings settings, SignatureVerifier signatures, StoredChain found) {
         chain = new LocalChain(settings, signatures, found, step);
         Duration interval = Duration.ofSeconds(settings.genesis().blockIntervalSeconds());
@@ -184,7 +184,7 @@ public final class NodeCore {
         statusView = new StatusView(settings, chain, peers, driver, heard, readiness, stopping);
     }
 
-    /** Takes one event at the given time and says what is to be done about it, in order. */
+    /** Handles one event at the given time and returns the effects to perform, in order. */
     public List<NodeEffect> step(NodeEvent event, Instant now) {
         step.begin(now);
         chain.beginStep();
@@ -206,44 +206,44 @@ public final class NodeCore {
         return step.end();
     }
 
-    /** What the node says of itself at the given time. */
+    /** Returns the node's status at the given time. */
     public NodeStatus status(Instant now) {
         Motions motions = seats.motions(now);
         return statusView.status(
                 now, isSynced(), sync.status(now), rules.status(motions), seats.status(motions));
     }
 
-    /** What is pending and final, and the state of outputs; by the owner of this machine only. */
+    /** Returns the mempool and the state of transactions and outputs. Only the owner thread may use it. */
     public Finality finality() {
         return finality.state();
     }
 
-    /** What this node knows of the heartbeats of each masternode of the next height. */
+    /** Returns the heartbeat state of each voter of the next height. */
     public List<HeartbeatView> heartbeats() {
         return heartbeats.view();
     }
 
-    /** Slots that the chain has missed. */
+    /** Returns the number of slots that the chain has missed. */
     public long missedSlots() {
         return driver.missedSlots().count();
     }
 
-    /** The voters and standbys of the next height. */
+    /** Returns the voters and standbys of the next height. */
     public Membership membership() {
         return chain.membership();
     }
 
-    /** The committed block of a height with its certificate, also when it is not on disk yet. */
+    /** Returns the committed block at a height with its certificate, even if it is not on disk yet. */
     public Optional<CertifiedBlock> block(long height) {
         return chain.block(height);
     }
 
-    /** What this node has declared and signed in a recovery. */
+    /** Returns the statement and record that this node has signed in a recovery. */
     public RecoveryState recovery() {
         return chain.recovery().state();
     }
 
-    /** The recoveries of this node's chain up to its head, oldest first. */
+    /** Returns the recoveries of this node's chain up to its head, oldest first. */
     public List<RecoveryId> recoveries() {
         return chain.recovery().reached();
     }
@@ -285,7 +285,7 @@ public final class NodeCore {
         recovery.askForBlocks();
     }
 
-    /** Called after every event: looks at where the node stands and does the next thing that can be done. */
+    /** Runs after every event: lets each component act on the new state, and starts the next height if possible. */
     private void goOn() {
         noticeCommitted();
         chainMessages.recheck();
@@ -318,7 +318,7 @@ public final class NodeCore {
         }
     }
 
-    /** Blocks may have changed the masternodes: who is one now may send longer lines and counts at the start. */
+    /** Applies a change of the voter set to the peer table, block sync and the message size limits. */
     private void noticeMembers() {
         MemberSet members = chain.members();
         if (members.equals(membersSeen)) {
@@ -362,7 +362,10 @@ public final class NodeCore {
         stopping.connectionsChanged(peer);
     }
 
-    /** A node that syncs may know none of today's voters, so it also takes blocks from peers that it chose. A voter dials strangers too. */
+    /**
+     * Only voters, configured peers and, on a non-voter, dialled peers may send blocks: a syncing node may know none of
+     * the current voters, while a voter dials untrusted peers too.
+     */
     private void allowLines(ConnectionId connection, PeerInfo peer) {
         boolean isChosen =
                 peers.isConfigured(connection)

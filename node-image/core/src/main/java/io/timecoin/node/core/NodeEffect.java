@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the node wants done, in order. Every {@link Write} must be on disk before anything else is done: what is signed
- * can be contradicted after a crash otherwise (consensus.md, Blocks, persist before send).
+ * An effect that the node asks its host to perform, in order. Every {@link Write} must be on disk before any other
+ * effect is performed, or the node could double-sign after a crash (consensus.md, Blocks, persist before send).
  */
 public sealed interface NodeEffect
         permits Write, Act, NodeEffect.Arm, NodeEffect.Restart, NodeEffect.Stop {
-    /** Give {@link NodeEvent.TimerFired} after this time; an equal timer armed before is replaced. */
+    /** Delivers {@link NodeEvent.TimerFired} after the delay, replacing an equal timer that is already armed. */
     record Arm(NodeTimer timer, Duration delay) implements NodeEffect {}
 
-    /** What has to be on disk before any other of these effects, as one batch. */
+    /** Returns the writes among these effects, which must be synced as one batch before the rest are performed. */
     static List<Write> writes(List<NodeEffect> effects) {
         List<Write> writes = new ArrayList<>();
         for (NodeEffect effect : effects) {
@@ -25,9 +25,9 @@ public sealed interface NodeEffect
         return writes;
     }
 
-    /** End this node and begin anew: {@link Write.Rebuild} has prepared the store, or the genesis is found. */
+    /** Restarts the node, because {@link Write.Rebuild} has prepared the store or the genesis was fetched. */
     record Restart() implements NodeEffect {}
 
-    /** The node was told to stop, and may: end the process when all that was sent before has left. */
+    /** Ends the process after a requested shutdown, once all earlier messages have been sent. */
     record Stop(StopReason reason) implements NodeEffect {}
 }

@@ -9,50 +9,50 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** What the node is told. */
+/** An input to the node's state machine. */
 public sealed interface NodeEvent {
-    /** The node may begin; the first event, once. */
+    /** Starts the node. This is the first event and occurs once. */
     record Started() implements NodeEvent {}
 
-    /** Something about a connection or the configured peers. */
+    /** An event about a connection or the configured peers. */
     record Peers(PeerEvent event) implements NodeEvent {}
 
     /**
      * A client submits a transaction.
      *
-     * @param ticket by which {@link Act.Answer} names the submission
+     * @param ticket identifies the submission in {@link Act.Answer}
      */
     record Submitted(long ticket, Transaction transaction) implements NodeEvent {}
 
     /**
-     * The node is to stop, when the chain can spare it.
+     * Requests a shutdown as soon as the chain can tolerate losing this node.
      *
-     * @param grace after this time it stops in any case; with none at once
+     * @param grace the time after which the node stops regardless; zero stops it at once
      */
     record ToldToStop(Duration grace) implements NodeEvent {}
 
     /**
-     * A platform rolls versions out to this node.
+     * A platform manages this node's rollouts.
      *
-     * @param isFinal whether the one that runs will not be taken back
+     * @param isFinal whether the running version will no longer be rolled back
      */
     record RolloutKnown(boolean isFinal) implements NodeEvent {}
 
     /**
-     * The owner asks for a step of a recovery.
+     * The node's owner requests a step of a recovery.
      *
-     * @param ticket by which {@link Act.RecoveryAnswered} names the request
+     * @param ticket identifies the request in {@link Act.RecoveryAnswered}
      */
     record RecoveryRequested(long ticket, RecoveryRequest request) implements NodeEvent {}
 
-    /** The owner accepts these recovery records, in place of those configured before. */
+    /** Replaces the list of recovery records that the node's owner accepts. */
     record RecoveriesAccepted(List<RecoveryId> ids) implements NodeEvent {
         public RecoveriesAccepted {
             ids = List.copyOf(ids);
         }
     }
 
-    /** The masternodes that this node's owner endorses for a seat, in place of the list before. */
+    /** Replaces the list of masternodes that the node's owner endorses for a seat. */
     record Endorsed(Set<NodeId> masternodes) implements NodeEvent {
         public Endorsed {
             masternodes = Set.copyOf(masternodes);

@@ -10,61 +10,61 @@ import io.timecoin.node.peers.PeerReport;
 import io.timecoin.node.stopping.StopReason;
 import java.time.Duration;
 
-/** What a person would want to read or a metric to count. */
+/** An event for logs and metrics. */
 public sealed interface NodeReport extends Act {
     record Peers(PeerReport report) implements NodeReport {}
 
-    /** The node goes on from this block of its own store. */
+    /** The node resumes from this block in its store. */
     record Restored(long height, Hash hash) implements NodeReport {}
 
     /**
-     * The height was decided while this node took part.
+     * A block was committed by consensus on this node.
      *
-     * @param signatures precommits in the certificate so far
-     * @param afterSlot from the opening of the slot to the commit
-     * @param missed whether the next slot had opened already
+     * @param signatures the number of precommits in the certificate so far
+     * @param afterSlot the time from the opening of the slot to the commit
+     * @param missed whether the next slot had already opened
      */
     record BlockCommitted(
             long height, Hash hash, int round, int signatures, Duration afterSlot, boolean missed)
             implements NodeReport {}
 
-    /** The chain follows the rules of this number from this block on. */
+    /** The rule set with this number activated at this height. */
     record RulesBegun(long height, int number) implements NodeReport {}
 
-    /** A block has carried a motion. */
+    /** A committed block contains a motion. */
     record MotionCarried(long height, Motion motion) implements NodeReport {}
 
-    /** The leader of a round let its time pass, or its block found no quorum. */
+    /** A later round started, because the previous leader timed out or its block got no quorum. */
     record RoundStarted(long height, int round, String leader) implements NodeReport {}
 
-    /** Consensus waited for something in vain. */
+    /** A consensus timeout expired. */
     record TimedOut(ConsensusTimeout timeout) implements NodeReport {}
 
-    /** A vote or proposal goes again to so many peers that were sent it before. */
+    /** A vote or proposal was resent to this many peers. */
     record Resent(int peers) implements NodeReport {}
 
     /** A peer proved a longer chain. */
     record SyncStarted(long head, long target) implements NodeReport {}
 
-    /** A block came from a peer with its certificate. */
+    /** A block was fetched from a peer with its certificate and committed. */
     record BlockSynced(long height, Hash hash) implements NodeReport {}
 
-    /** An old block came from a peer, below those that are there. */
+    /** A block below the lowest stored one was backfilled from a peer. */
     record OldBlockKept(long height) implements NodeReport {}
 
-    /** No peer has proved a longer chain; the node takes part from the next height on. */
+    /** No peer has proved a longer chain, so the node joins consensus at the next height. */
     record SyncFinished(long head) implements NodeReport {}
 
-    /** A masternode signed two different things where it may sign one. */
+    /** A masternode has double-signed. */
     record EvidenceFound(Evidence evidence) implements NodeReport {}
 
-    /** A message of a ready peer was not used. */
+    /** A message from a ready peer was rejected. */
     record MessageRefused(ConnectionId connection, String reason) implements NodeReport {}
 
-    /** A transaction was not passed on to the reference nodes, which more or larger ones would hurt. */
+    /** A transaction was not relayed to reference nodes, because it exceeded their rate or size limit. */
     record TransactionHeldBack(Hash txid) implements NodeReport {}
 
-    /** A certified block does not go onto the outputs of this node, which signs nothing until they are made anew. */
+    /** A certified block does not apply to this node's UTXO set. The node stops signing until the set is rebuilt. */
     record OutputsDiffer(long height, String reason) implements NodeReport {}
 
     record Halted(String reason) implements NodeReport {}
@@ -73,9 +73,9 @@ public sealed interface NodeReport extends Act {
     record Recovered(RecoveryId id) implements NodeReport {}
 
     /**
-     * The node was told to stop, and the chain cannot spare it yet.
+     * A shutdown was requested, but the chain cannot tolerate losing the node yet.
      *
-     * @param lacking how many masternodes must come back before; 0 where others stop first
+     * @param lacking how many masternodes must come back first; 0 if the node only waits for its turn
      */
     record WaitsToStop(int lacking) implements NodeReport {}
 

@@ -9,10 +9,10 @@ import io.timecoin.node.sync.SyncSettings;
 import java.time.Duration;
 
 /**
- * What a node is set up with; it does not change while the process runs.
+ * The node's configuration, which is fixed while the process runs.
  *
- * @param local who this node is: its key, name, version and when its process started
- * @param commit of the sources that it was built from, or empty
+ * @param local this node's identity: its key, name, version and process start time
+ * @param commit the Git commit that the node was built from, or empty
  */
 public record NodeSettings(
         Genesis genesis,

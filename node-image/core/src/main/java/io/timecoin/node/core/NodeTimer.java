@@ -6,7 +6,7 @@ import io.timecoin.node.peers.PeerTimer;
 import io.timecoin.node.stopping.StopTimer;
 import io.timecoin.node.sync.SyncTimer;
 
-/** What a timer of the node is for. Equal timers are one: arming it again replaces it. */
+/** Identifies a timer of the node. Arming a timer replaces an equal one. */
 public sealed interface NodeTimer {
     record Peers(PeerTimer timer) implements NodeTimer {}
 
@@ -21,9 +21,9 @@ public sealed interface NodeTimer {
     /** The next heartbeat is due. */
     record HeartbeatDue() implements NodeTimer {}
 
-    /** Time to repeat the notice for masternodes that have no connection with this one. */
+    /** The notice is due to be repeated for voters that have no direct connection to this node. */
     record PresenceDue() implements NodeTimer {}
 
-    /** The slot of the height begins by the local clock. */
+    /** The slot of the height opens by the local clock. */
     record SlotOpens(long height) implements NodeTimer {}
 }

@@ -25,32 +25,32 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a masternode signs reaches also those that have no connection with it (protocol.md, Connections): whoever lacks one
- * asks some of the others to pass it on. Those who lack nobody cost nothing.
+ * Relays a voter's signed messages to nodes that have no direct connection to it (protocol.md, Connections). A node
+ * that lacks a connection subscribes at a few other voters. A fully connected node causes no relay traffic.
  */
 final class PassingOn {
-    /** So many are asked for one masternode: enough though one fails, and few enough for large blocks. */
+    /** Relays per missing voter: enough to tolerate a failure, and few enough for large blocks. */
     private static final int RELAYS = 3;
 
-    /** A standby asks one: it decides nothing, fetches what it misses, and there may be a thousand of them. */
+    /** A standby uses one relay: it does not vote, it fetches what it misses, and there may be a thousand standbys. */
     private static final int RELAYS_OF_STANDBY = 1;
 
-    /** After this time others are asked, for those before may lack the masternode too. */
+    /** Relays rotate at this interval, because a relay may not be connected to the voter either. */
     private static final Duration TURN = Duration.ofSeconds(10);
 
-    /** Between two looks at who is lacking; connections need a moment, and come back. */
+    /** The time between checks for missing voters, which gives connections time to open or recover. */
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     /**
-     * While dials are queued, only every so many looks ask for relays: most of the missing peers are about to connect, and
-     * relaying for all of them would triple the traffic just when the node is busiest.
+     * While dials are queued, only one in this many checks subscribes at relays: most of the missing peers are about to
+     * connect, and relaying for all of them would triple the traffic just when the node is busiest.
      */
     private static final int LOOKS_WHILE_DIALLING = 300;
 
-    /** Less than the time after which masternodes say the same again, and more than it takes to go in a circle. */
+    /** Duplicates are dropped for this long: less than the resend interval, and more than a relay loop takes. */
     private static final Duration REPETITION = Duration.ofMillis(400);
 
-    /** Messages that are remembered: more than a large network says within the repetition. */
+    /** Signatures kept to detect duplicates: more than a large network sends within {@link #REPETITION}. */
     private static final int REMEMBERED = 4_096;
 
     private final PublicKey own;
@@ -71,13 +71,13 @@ final class PassingOn {
         this.step = step;
     }
 
-    /** A connection is gone. */
+    /** Drops the subscriptions of a closed connection. */
     void forget(ConnectionId connection) {
         wanted.remove(connection);
         asked.remove(connection);
     }
 
-    /** A peer says whom it lacks. */
+    /** Replaces the set of voters whose messages a peer wants relayed. */
     void received(ConnectionId from, PassOn message) {
         if (message.authors().isEmpty()) {
             wanted.remove(from);
@@ -86,7 +86,7 @@ final class PassingOn {
         }
     }
 
-    /** Brings a message whose signature was checked to those who lack its author. */
+    /** Relays a verified message to the peers that subscribed to its author. */
     void pass(ConnectionId from, PublicKey author, Signature signature, Message message) {
         if (wanted.isEmpty()) {
             return;
@@ -100,7 +100,7 @@ final class PassingOn {
                                 !(message instanceof MasternodeMessage.HeartbeatAttestation
                                         && isStandby(connection)))
                         .toList();
-        // A notice that went round in a circle would keep its author alive.
+        // A notice caught in a relay loop would make its author appear alive.
         Duration repetition = message instanceof MemberNotice ? Presence.COPIES : REPETITION;
         if (!to.isEmpty() && isDue(signature, repetition)) {
             step.add(new Act.Send(to, message));
@@ -121,7 +121,7 @@ final class PassingOn {
         return isDue;
     }
 
-    /** Looks now and then who is lacking, and asks for what they sign. */
+    /** Periodically checks which voters are not connected, and subscribes to their messages. */
     void recheck() {
         if (step.now().isBefore(nextLook)) {
             return;

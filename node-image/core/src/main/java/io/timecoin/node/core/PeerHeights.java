@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far the chains of the peers go, for people: whoever signed a block has it, masternodes tell their height with their
- * heartbeats, and those that sign nothing are asked.
+ * Tracks the chain height of each peer. A voter that signed a block has it, voters also report their height in
+ * heartbeats, and non-voters are polled.
  */
 final class PeerHeights {
     private final PeerTable peers;
@@ -28,7 +28,7 @@ final class PeerHeights {
         this.step = step;
     }
 
-    /** Looks at who signed the head: more may have since the last call. */
+    /** Updates the heights of the head's signers, since more signatures may have arrived. */
     void recheck() {
         Optional<CommitCertificate> certificate = chain.newestCertificate();
         if (!certificate.equals(newest)) {
@@ -37,7 +37,7 @@ final class PeerHeights {
         }
     }
 
-    /** Both certificates are sorted by voter, so one walk finds those who are new in it. */
+    /** Both certificates are sorted by voter, so a single scan finds the new signers. */
     private void signed(CommitCertificate certificate) {
         List<CommitSignature> known =
                 newest.filter(before -> before.height() == certificate.height())
@@ -54,7 +54,7 @@ final class PeerHeights {
         }
     }
 
-    /** Asks those that are no masternodes. */
+    /** Requests the chain status of the peers that are not voters. */
     void ask() {
         List<ConnectionId> followers =
                 peers.ready(peer ->

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Lets something be done for each peer not more often than once in some time. */
+/** Limits an action to once per interval for each peer. */
 final class PeerPause {
     private final Duration length;
     private final Step<NodeEffect> step;
@@ -18,7 +18,7 @@ final class PeerPause {
         this.step = step;
     }
 
-    /** Whether the peer's pause is over; if so, the next one begins. */
+    /** Returns whether the action is allowed for the peer now and, if so, starts its next interval. */
     boolean begin(ConnectionId peer) {
         boolean isOver = !step.now().isBefore(over.getOrDefault(peer, Instant.MIN));
         if (isOver) {

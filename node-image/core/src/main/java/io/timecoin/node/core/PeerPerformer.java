@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Brings what the peer table wants done to sockets and timers, and the rest to whoever uses the connections.
+ * Translates the peer table's effects into socket and timer effects, and passes the rest to callbacks.
  *
- * @param ready who can be sent to from now on
- * @param gone whose connection is not to be used any more
- * @param received what a ready peer says
+ * @param ready called when a peer can be sent messages
+ * @param gone called when a peer's connection must no longer be used
+ * @param received called with each message from a ready peer
  */
 record PeerPerformer(
         Step<NodeEffect> step,
@@ -31,7 +31,7 @@ record PeerPerformer(
         }
     }
 
-    /** The peer may send longer lines from now on, and gets what it can read. */
+    /** Sets the peer's message size limit, and selects the best encoding that the peer supports. */
     void allowLines(ConnectionId connection, PeerInfo peer, int bytes) {
         step.add(
                 new Act.HandshakeDone(

@@ -17,27 +17,27 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Which other masternodes are there right now (consensus.md, Presence). One is there while its connection answers pings,
- * or while its notices keep arriving through relays. Relayed votes prove nothing: peers resend those of masternodes that
- * have died since.
+ * Tracks which other voters are reachable right now (consensus.md, Presence). A voter is present while its connection
+ * answers pings, or while its notices keep arriving through relays. Relayed votes prove nothing, because peers resend
+ * the votes of masternodes that have since died.
  */
 final class Presence {
-    /** A masternode that lacks a connection with another repeats its notice this often, whatever the block interval. */
+    /** A voter that is not connected to all others repeats its notice this often, whatever the block interval. */
     static final Duration REPEAT = Duration.ofSeconds(5);
 
     /** Copies of one notice arrive through several relays within this time. */
     static final Duration COPIES = Duration.ofSeconds(2);
 
-    /** For so long after its start a node may wait to hear from a quorum before it takes part. */
+    /** How long after startup a node may wait to hear from a quorum before it joins consensus. */
     private static final Duration SETTLING = SyncSettings.DEFAULT.askAtMost();
 
-    /** A masternode is gone when this many of its notices in a row are missing. */
+    /** A voter is absent when this many consecutive notices are missing. */
     private static final int MISSED = 3;
 
     /** Release 1.0.0 repeats its notice only with each heartbeat. */
     private static final Duration SLOWEST_REPEAT = Duration.ofMinutes(1);
 
-    /** @param pace the time between its last two notices */
+    /** When a voter's last notice arrived, and the time between its last two notices. */
     private record Relayed(Instant at, Duration pace) {}
 
     private final PublicKey own;
@@ -54,7 +54,7 @@ final class Presence {
         this.step = step;
     }
 
-    /** A valid notice of this masternode has arrived. */
+    /** Records a valid notice from this voter. */
     void heard(PublicKey member) {
         Duration gap =
                 Optional.ofNullable(relayed.get(member))
@@ -66,13 +66,13 @@ final class Presence {
         }
     }
 
-    /** The connection with a peer has ended: only what it says from now on shows that it is there. */
+    /** Handles a disconnect: only later notices from the peer show that it is present. */
     void gone(PeerInfo peer) {
         peer.publicKey().ifPresent(relayed::remove);
         watch();
     }
 
-    /** A masternode may lack a connection from now on. */
+    /** Arms the timer that checks for missing connections, unless it is armed. */
     void watch() {
         if (!armed) {
             armed = true;
@@ -80,7 +80,7 @@ final class Presence {
         }
     }
 
-    /** The timer has fired. Returns whether some masternode can hear of this one only through relays. */
+    /** Handles the timer. Returns whether some voter can hear from this one only through relays. */
     boolean due() {
         armed = false;
         relayed.keySet().removeIf(key -> !chain.members().contains(key));
@@ -93,22 +93,22 @@ final class Presence {
         return lacksOne && !peers.isDialling(step.now());
     }
 
-    /** Other masternodes whose connections answer pings. */
+    /** Counts the other voters whose connections answer pings. */
     long connected() {
         return others().flatMap(other -> connection(other).stream())
                 .filter(Presence::answers)
                 .count();
     }
 
-    /** Other masternodes that are heard through relays only. */
+    /** Counts the other voters that are heard only through relays. */
     long relayed(Instant now) {
         return others().filter(other -> connection(other).isEmpty() && isRelayed(other, now))
                 .count();
     }
 
     /**
-     * Whether the leader of a round, if it is silent, is gone or may have just restarted. It then lacks blocks, or the connections and the votes that
-     * would bring it to a later round.
+     * Whether the leader of a round, if it is silent, is down or may have just restarted. After a restart it lacks
+     * blocks, or the connections and votes that would bring it to a later round.
      */
     boolean cannotPropose(ConsensusView view) {
         return !isAtHead(view.leader(), step.now())
@@ -121,7 +121,7 @@ final class Presence {
                 .isPresent();
     }
 
-    /** Whether a voter is there and not known to lack blocks. One block behind is a vote on its way. */
+    /** Whether a voter is present and not known to be behind. A lag of one block may be just a vote in transit. */
     boolean isAtHead(PublicKey voter, Instant now) {
         return voter.equals(own)
                 || connection(voter)

@@ -15,17 +15,17 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Asks masternodes for certificates in pages, so that a node that lacks much is not buried under answers: each masternode
- * has one question open, no transaction is asked of two at once, and a question that is not answered goes to another.
+ * Fetches finality certificates in pages, so that responses do not overwhelm the node. Each voter has at most one open
+ * request, no transaction is requested from two voters at once, and a timed-out request goes to another voter.
  */
 final class ProofRequests {
-    /** Transactions in one question: with their certificates about 300 KB as decimal arrays. */
+    /** Transactions per request: with their certificates, about 300 KB as JSON. */
     static final int PAGE = 64;
 
-    /** A masternode that has not answered for so long, or with nothing of use, gives way to another. */
+    /** A request without a useful response for this long goes to another voter. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /** A question to one masternode. */
+    /** A request to one voter. */
     record Page(PublicKey to, List<Hash> txids) {}
 
     private record Question(List<Hash> txids, Instant until) {}
@@ -34,26 +34,26 @@ final class ProofRequests {
     private final Map<PublicKey, Question> open = new TreeMap<>();
     private List<Hash> wanted = List.of();
 
-    /** @param isHere whether a certificate has come meanwhile */
+    /** Creates a fetcher; {@code isHere} tests whether the certificate of a txid has arrived. */
     ProofRequests(Predicate<Hash> isHere) {
         this.isHere = isHere;
     }
 
-    /** What is lacking now, instead of what was before; questions that are open stay so. */
+    /** Replaces the list of missing txids. Open requests stay open. */
     void want(List<Hash> txids) {
         wanted = List.copyOf(txids);
     }
 
-    /** The masternode has answered: if any of it was of use, it may be asked for more at once. */
+    /** Handles a voter's response. If it was useful, the voter may be asked for more at once. */
     void answered(PublicKey by) {
         open.computeIfPresent(
                 by, (_, question) -> question.txids().stream().anyMatch(isHere) ? null : question);
     }
 
     /**
-     * The questions to ask now.
+     * Returns the requests to send now.
      *
-     * @param reachable masternodes that can be asked
+     * @param reachable the voters that can be asked
      */
     List<Page> next(List<PublicKey> reachable, Instant now) {
         wanted = wanted.stream().filter(txid -> !isHere.test(txid)).toList();

@@ -34,33 +34,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers the questions of peers of every version about the committed chain (protocol.md, Messages). */
+/** Answers queries about the chain and the mempool from peers of any version (protocol.md, Messages). */
 final class QueryResponder {
     /**
-     * Binary size of an answer, in bytes: as decimal arrays it takes up to five times as much and must fit into a line.
-     * One block larger than this is still sent, alone.
+     * The binary size limit of a response, in bytes. As JSON it takes up to five times as much and must fit the message
+     * size limit. A single larger block is still sent, alone.
      */
     private static final long ANSWER_BYTES = 3_000_000;
 
-    /** The same for a peer that loses parts of long lines, which leads it to ban this node: 8 KB as a line. */
+    /** The limit for a peer that loses parts of long messages and then bans this node: 8 KB as JSON. */
     private static final long SHORT_ANSWER_BYTES = 1_600;
 
-    /** Transactions in one answer; a peer that wants others gets them when they are relayed. */
+    /** The maximum number of transactions in a response. A peer gets further ones when they are relayed. */
     private static final int PENDING_TRANSACTIONS = 1_000;
 
     private final LocalChain chain;
     private final FinalityDriver finality;
 
-    /** Answers from the chain as it stands at each question. */
     QueryResponder(LocalChain chain, FinalityDriver finality) {
         this.chain = chain;
         this.finality = finality;
     }
 
     /**
-     * What protocol v1 answers, or nothing where the message is no question or the node has no answer.
+     * Returns the protocol v1 response, or empty if the message is not a request or the node has no answer.
      *
-     * @param shortLines whether the peer takes short lines only
+     * @param shortLines whether the peer accepts only short messages
      */
     Optional<Message> answer(BlockMessage message, boolean shortLines) {
         return switch (message) {
@@ -87,7 +86,7 @@ final class QueryResponder {
         };
     }
 
-    /** Whether this node's block of the height has the hash that the peer names. */
+    /** Answers whether this node's block at the height has the hash that the peer names. */
     ConsensusQueryResponse answer(ConsensusQuery query) {
         Optional<Hash> ours = chain.hash(query.height());
         return new ConsensusQueryResponse(
@@ -96,7 +95,7 @@ final class QueryResponder {
                 ours.orElse(Hash.ZERO));
     }
 
-    /** The members of the chain; nothing for messages that are no question. */
+    /** Returns the voters of the chain, or empty if the message is not a request. */
     Optional<Message> answer(MasternodeMessage message) {
         return switch (message) {
             case MasternodeMessage.GetMasternodes() -> Optional.of(masternodes());
@@ -108,7 +107,7 @@ final class QueryResponder {
         };
     }
 
-    /** The oldest transactions that are in no block yet; nothing for messages that are no question. */
+    /** Returns the oldest mempool transactions, or empty if the message is not a request. */
     Optional<Message> answer(TransactionMessage message) {
         return message instanceof TransactionMessage.GetPendingTransactions
                 ? Optional.of(new PendingTransactionsResponse(pending()))
@@ -128,7 +127,7 @@ final class QueryResponder {
         return oldest;
     }
 
-    /** The states of the outputs that a peer asks for; those that do not exist are left out (protocol.md, Messages). */
+    /** Returns the states of the requested outputs, omitting those that do not exist (protocol.md, Messages). */
     Optional<Message> answer(UtxoMessage message) {
         return message instanceof UTXOStateQuery(List<OutPoint> outpoints)
                 ? Optional.of(new UTXOStateResponse(states(outpoints)))
@@ -145,8 +144,8 @@ final class QueryResponder {
     }
 
     /**
-     * Blocks with their certificates, as many of the range as an answer may hold; nothing where this node has none,
-     * which is better than an answer that says so, for the peer then asks another.
+     * Returns as many certified blocks of the range as fit in a response. If this node has none, it sends no response
+     * rather than an empty one, so that the peer asks another node.
      */
     Optional<Message> certifiedBlocks(long start, long end) {
         List<CertifiedBlockData> found =
@@ -171,7 +170,7 @@ final class QueryResponder {
     }
 
     /**
-     * Both heights come from a peer and may be anything: a range to 2^64 once stopped the reference (protocol.md,
+     * Both heights come from a peer and are untrusted: a range up to 2^64 can stop a reference node (protocol.md,
      * Reference nodes).
      */
     private List<CertifiedBlock> range(long start, long end, boolean shortLines) {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Whether this node can be relied on now: it is where its network is, and if it is a masternode it takes part. The first
- * reason against it is told, those that explain others before them. Likewise whether it approves payments.
+ * Computes whether this node is ready (it has caught up and, if it is a voter, takes part in consensus) and whether it
+ * approves payments. If not, it reports the first reason that applies, with root causes checked first.
  */
 final class ReadinessView {
     private final PublicKey own;
@@ -41,12 +41,12 @@ final class ReadinessView {
         this.finality = finality;
     }
 
-    /** Whether this node signs nothing any more, for good. */
+    /** Whether this node has stopped signing permanently. */
     boolean isHalted() {
         return driver.isHalted();
     }
 
-    /** Until then a node that has started cannot know whether it is behind. */
+    /** Whether a quorum has reported its heights. Until then, a node cannot know whether it is behind. */
     boolean hasHeardQuorum() {
         return sync.hasHeardQuorum();
     }
@@ -62,7 +62,7 @@ final class ReadinessView {
                 .orElseGet(() -> new Readiness(true, whatItDoes() + clockWarning(now)));
     }
 
-    /** Apart from the moments in which it fetches a block, or waits for blocks to carry what is certified. */
+    /** Returns whether the node approves payments, ignoring brief pauses to fetch a block or to let blocks catch up. */
     Payments payments() {
         return stranger()
                 .or(this::halted)
@@ -86,7 +86,7 @@ final class ReadinessView {
         return driver.halted().map(reason -> Readiness.HALTED + reason);
     }
 
-    /** So many masternodes say it that one of them is honest. */
+    /** Reports a duplicate key only if so many voters see it that one of them is honest. */
     private Optional<String> keyUsedTwice(Instant now) {
         MemberSet members = chain.members();
         long witnesses =
@@ -102,7 +102,7 @@ final class ReadinessView {
                 : Optional.empty();
     }
 
-    /** With itself, a masternode needs a quorum of them to decide anything; who only follows needs one to follow. */
+    /** A voter needs a quorum, including itself, to decide anything. A non-voter needs one voter to follow. */
     private Optional<String> alone(Instant now) {
         MemberSet members = chain.members();
         long connected = presence.connected();

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 
-/** Brings {@link RecoveryTracker} together with consensus, finality and block sync. */
+/** Connects {@link RecoveryTracker} to consensus, finality and block sync. */
 final class RecoveryDriver {
     private final Genesis genesis;
     private final PublicKey own;
@@ -54,7 +54,7 @@ final class RecoveryDriver {
         this.step = step;
     }
 
-    /** The owner accepts these records from now on. */
+    /** Replaces the recovery records that the node's owner accepts. */
     void configure(List<RecoveryId> ids) {
         recovery.configure(ids);
         start();
@@ -67,14 +67,14 @@ final class RecoveryDriver {
         askForBlocks();
     }
 
-    /** A suspended node sends no votes, which peers would answer with the certificates that it lacks. */
+    /** Polls peers, because a suspended node sends no votes that they would answer with certificates. */
     void askForBlocks() {
         if (driver.suspended().isPresent()) {
             sync.askAll();
         }
     }
 
-    /** Called after finality has seen the committed blocks. */
+    /** Applies completed recoveries. Call after finality has seen the committed blocks. */
     void recheck() {
         for (RecoveryTracker.Completion completion : recovery.takeCompletions()) {
             completion.survived().ifPresent(this::takeOver);
@@ -83,7 +83,7 @@ final class RecoveryDriver {
         driver.suspend(recovery.suspension());
     }
 
-    /** Certificates are not needed here: survivors ask each other for those of rival spends. */
+    /** Certificates are not needed here: survivors ask each other for those of conflicting spends. */
     private void takeOver(RecoveryPlan plan) {
         driver.abstention().recovered();
         finality.recovered(

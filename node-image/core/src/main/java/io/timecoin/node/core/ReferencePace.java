@@ -7,17 +7,17 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Which transactions are passed on to reference nodes. Some 340 at once, or one with some 1,000 outputs, make such a
- * node drop all its peers (protocol.md, Reference nodes), and it loses parts of long lines and bans who sent them
+ * Limits the rate and size of transactions relayed to reference nodes. About 340 at once, or one with about 1,000
+ * outputs, make such a node drop all its peers. It also loses parts of long messages and bans their sender
  * (protocol.md, Reference nodes).
  */
 final class ReferencePace {
-    /** Transactions in a second: with the state updates that it makes of each, a third of what it can queue. */
+    /** Transactions per second. With their state updates, they fill a third of a reference node's queue. */
     private static final int TRANSACTIONS = 100;
 
     private static final Duration WINDOW = Duration.ofSeconds(1);
 
-    /** Binary size of a transaction, in bytes: some 8 KB as a line. */
+    /** The maximum binary size of a transaction, in bytes: about 8 KB as JSON. */
     private static final int TRANSACTION_BYTES = 1_600;
 
     private final Step<NodeEffect> step;
@@ -28,7 +28,7 @@ final class ReferencePace {
         this.step = step;
     }
 
-    /** Whether the transaction may go to reference nodes now; if so, it counts. */
+    /** Returns whether the transaction may go to reference nodes now and, if so, counts it. */
     boolean admits(Transaction transaction) {
         if (Bincode.encode(transaction).length() > TRANSACTION_BYTES) {
             return false;

@@ -24,7 +24,7 @@ final class ReportRequests {
 
     private final Map<PublicKey, Window> windows = new BoundedMap<>(VOTERS);
 
-    /** Whether to answer a request; an answer is counted. */
+    /** Returns whether to answer a request and, if so, counts it. */
     boolean admit(PublicKey voter, Instant now) {
         Window window = windows.get(voter);
         if (window == null || !window.contains(now)) {

@@ -15,24 +15,24 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Spaces the copies of a vote or proposal on each connection, so that a slow height does not cause more work. Copies never
- * stop, because peers acknowledge nothing. A new round has new messages and a new connection has had none, so both start
- * without a delay.
+ * Applies exponential backoff to the resends of a vote or proposal on each connection, so that a slow height does not
+ * add load. Resends never stop, because peers acknowledge nothing. The messages of a new round, and any message on a
+ * new connection, are sent without delay.
  */
 final class ResendBackoff {
-    /** After the first copy; it doubles with each further one. */
+    /** The delay after the first send; it doubles with each resend. */
     static final Duration INITIAL = Duration.ofMillis(250);
 
-    /** How long a peer that dropped a message may wait for it. */
+    /** The longest time that a peer which dropped a message waits for a resend. */
     static final Duration MAX = Duration.ofSeconds(4);
 
-    /** With many peers the cap is this for each, so that a node's copies in a second do not grow with the network. */
+    /** With many peers the maximum delay is this per peer, so that the resend rate does not grow with the network. */
     private static final Duration MAX_PER_PEER = Duration.ofMillis(250);
 
-    /** Bytes of a block in binary form that a busy peer reads and checks in a second, at the least. */
+    /** The minimum rate at which a busy peer reads and validates a block, in binary bytes per second. */
     static final long BYTES_PER_SECOND = 500_000;
 
-    /** More than a voter of the largest set resends in a round. A forgotten message only loses its backoff. */
+    /** More than a voter of the largest set resends in a round. An evicted message only loses its backoff. */
     private static final int MAX_MESSAGES = 256;
 
     private record Sent(Instant at, Duration backoff) {}
@@ -46,7 +46,7 @@ final class ResendBackoff {
         this.step = step;
     }
 
-    /** Whether the message may go to the peer now; if so, it counts as sent. */
+    /** Returns whether the message may go to the peer now and, if so, records it as sent. */
     boolean admits(ConnectionId to, MemberMessage message) {
         return switch (message) {
             case Vote vote -> admits(to, vote.height(), vote.signature(), Duration.ZERO);
@@ -60,7 +60,7 @@ final class ResendBackoff {
         };
     }
 
-    /** Reports the copies since the last call. */
+    /** Reports the number of resends since the last call. */
     void report() {
         if (resent > 0) {
             step.add(new NodeReport.Resent(resent));

@@ -15,9 +15,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Chooses the terms of this node's blocks and judges those of others by its {@link Motions}; signals its rule set. */
+/** Chooses the terms of this node's blocks, checks other blocks against its {@link Motions}, and signals a rule set. */
 final class RulesDriver {
-    /** What a platform has said of the version that runs. */
+    /** The rollout state of the running version, as reported by a platform. */
     private enum Rollout {
         NONE,
         GOES_ON,
@@ -69,7 +69,7 @@ final class RulesDriver {
         notices.tell(agreed().number());
     }
 
-    /** Who began without blocks has no earlier release to go back to. */
+    /** Returns the rule set to signal. A node that started without blocks has no earlier release to roll back to. */
     private RuleSet agreed() {
         boolean ranLong = !step.now().isBefore(agreesAt);
         boolean agrees =
@@ -81,7 +81,7 @@ final class RulesDriver {
         return agrees ? RuleSet.NEWEST : chain.rules();
     }
 
-    /** The terms of this node's block. Only a first round tries a change, so that a refusal costs one round. */
+    /** Returns the terms of this node's block. Only round 0 proposes a change, so that a rejection costs one round. */
     BlockTerms terms(int round) {
         BlockTerms unchanged = new BlockTerms(chain.rules());
         if (round > 0) {
@@ -101,7 +101,7 @@ final class RulesDriver {
         return backoff.allows(change, step.now());
     }
 
-    /** Whether this node votes for what the leader of a valid block has chosen. */
+    /** Whether this node votes for the terms of a valid block. */
     boolean supports(Block block) {
         BlockTerms terms = BlockTerms.of(block).orElseThrow();
         return terms.equals(new BlockTerms(chain.rules()))
@@ -127,7 +127,7 @@ final class RulesDriver {
         }
     }
 
-    /** Why this node cannot go on with a chain that has rules of this number, if so. */
+    /** Returns why this node cannot follow a chain with this rule set number, if it cannot. */
     Optional<String> obstacle(int number) {
         if (RuleSet.of(number).isPresent()) {
             return Optional.empty();

@@ -21,7 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Collects what this node sees of voters and standbys, for its {@link Motions} and for its status. */
+/** Collects this node's observations of voters and standbys, for its {@link Motions} and its status. */
 final class SeatWatch {
     private final NodeSettings settings;
     private final PublicKey own;
@@ -67,12 +67,12 @@ final class SeatWatch {
         this.startHeight = chain.height();
     }
 
-    /** Replaces the owner's list. */
+    /** Replaces the list of masternodes that the node's owner endorses. */
     void endorsed(Set<NodeId> masternodes) {
         endorsed = new TreeSet<>(masternodes);
     }
 
-    /** One or more blocks were committed. A voter shows that it lives by votes, a standby by heartbeats. */
+    /** Updates attendance after one or more blocks. A voter proves liveness by votes, a standby by heartbeats. */
     void blockCame() {
         SortedMap<PublicKey, Optional<Instant>> heard = new TreeMap<>();
         chain.members().keys().forEach(key -> heard.put(key, activity.lastSeen(key)));

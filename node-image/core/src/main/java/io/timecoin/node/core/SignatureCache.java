@@ -7,7 +7,7 @@ import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.step.BoundedMap;
 import java.util.Map;
 
-/** Remembers valid signatures: a vote arrives many times, resent, relayed, and inside proposals and certificates. */
+/** Caches valid signatures: a vote arrives many times, resent, relayed, and inside proposals and certificates. */
 final class SignatureCache implements SignatureVerifier {
     /** The votes of ten rounds of 100 voters. */
     static final int MAX_SIGNATURES = 2_048;

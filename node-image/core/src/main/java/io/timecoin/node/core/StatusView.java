@@ -25,12 +25,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Puts together what a node says of itself (api.md, Status), from memory alone. */
+/** Builds the node's status (api.md, Status) from in-memory state. */
 final class StatusView {
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double MILLIS_PER_SECOND = 1e3;
 
-    /** Every so many blocks there is one that the network gives away to those who join. */
+    /** The join string names a block whose height is a multiple of this. */
     private static final long LANDMARKS = 100;
 
     private final NodeSettings settings;
@@ -96,7 +96,7 @@ final class StatusView {
                 join());
     }
 
-    /** The same for many blocks, so that it does not change while somebody hands it on. */
+    /** Returns the join string. Its checkpoint is stable for many blocks, so it does not change while being shared. */
     private Optional<String> join() {
         List<String> addresses = peers.entrances().stream().map(PeerAddress::toString).toList();
         if (addresses.isEmpty()) {
@@ -200,7 +200,7 @@ final class StatusView {
                 waiting.lacking());
     }
 
-    /** The chain's name for a member; what a peer calls itself may be anything. */
+    /** Prefers a masternode's registered name, because the name that a peer reports is untrusted. */
     private String name(PeerStatus peer) {
         return peer.peer()
                 .publicKey()

@@ -25,15 +25,15 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Brings questions whether somebody may stop to the other masternodes, and tells what this node sees of them. */
+/** Connects {@link Stopping} to the peers, and supplies it with this node's view of the other voters. */
 final class StopDriver {
-    /** A masternode that loses its quorum for less may be a part of the next block: a broken link is dialled again after up to 18 s. */
+    /** A voter still counts as needed this long after losing its quorum: redialling takes up to 18 s. */
     private static final Duration LINKS_COME_BACK = Duration.ofSeconds(30);
 
-    /** A masternode of an earlier release is taken to sign when it has been connected for this long. */
+    /** A voter of an earlier release is assumed to be signing once it has been connected for this long. */
     private static final Duration SETTLES = Duration.ofSeconds(5);
 
-    /** A chain without a block for so long after one was due stands still. */
+    /** The chain counts as stalled when a block is overdue by this long. */
     private static final Duration STANDS_STILL = Duration.ofMinutes(1);
 
     private final PublicKey own;
@@ -46,7 +46,7 @@ final class StopDriver {
     private final Step<NodeEffect> step;
     private final Stopping stopping;
 
-    /** Since when the node takes no part; the beginning of time if it never has. */
+    /** Since when the node has been out of consensus; {@link Instant#MIN} if it has never taken part. */
     private Optional<Instant> apartSince = Optional.of(Instant.MIN);
 
     private long height = -1;
@@ -82,14 +82,14 @@ final class StopDriver {
         take(new StopEvent.TimerFired(timer));
     }
 
-    /** Only masternodes ask and answer. */
+    /** Handles a shutdown message from an authenticated peer. */
     void received(ConnectionId from, StopMessage message) {
         peers.peer(from)
                 .flatMap(PeerInfo::publicKey)
                 .ifPresent(key -> take(new StopEvent.Received(key, message)));
     }
 
-    /** A peer has told its height: all that an earlier release can answer. One that has just started signs nothing yet. */
+    /** Treats the height of a peer of an earlier release as its answer. A peer that just started is not signing yet. */
     void toldHeight(ConnectionId from, long told) {
         peers.status(from)
                 .filter(status -> !status.peer().hasCapability(Capability.STOPPING))
@@ -102,7 +102,7 @@ final class StopDriver {
                 });
     }
 
-    /** A connection has begun or ended. */
+    /** Handles a connection that has opened or closed. */
     void connectionsChanged(PeerInfo peer) {
         noticePart();
         peer.publicKey()
@@ -110,7 +110,7 @@ final class StopDriver {
                 .ifPresent(key -> take(new StopEvent.Disconnected(key)));
     }
 
-    /** Looks whether the chain has grown. */
+    /** Records whether the chain has grown. */
     void recheck() {
         if (chain.height() != height) {
             height = chain.height();
@@ -119,7 +119,7 @@ final class StopDriver {
         }
     }
 
-    /** Who waits to stop, itself included. */
+    /** Returns the masternodes that are waiting to shut down, including this one. */
     Collection<WaitingMember> waiting() {
         return stopping.waiting();
     }
@@ -149,7 +149,7 @@ final class StopDriver {
                 chain.members(), takesPart, isNeeded(), asked, unaware, untilNextBlock);
     }
 
-    /** After a start a node is ready before it has the payments of the next block. A precommit shows that it has caught up. */
+    /** A restarted node is ready before it has the next block's payments. A precommit shows that it has caught up. */
     private boolean canVoteIn(Duration time) {
         return activity.lastSignedHeight(own) > startHeight
                 || time.compareTo(Stopping.BETWEEN_BLOCKS) >= 0;

@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a node finds in its store when it starts.
+ * The state that a node loads from its store at startup.
  *
  * @param head the state after the highest committed block
- * @param membership the masternodes of the height above it
- * @param record what this node had signed at the height above, if it had begun
- * @param lowest the lowest height above the first block from which on all blocks are there
- * @param rebuiltFor the block for which the outputs were made anew last, as it did not go onto them; 0 for none
- * @param missedSlots how many the chain has missed, as far as this node knew
+ * @param membership the masternodes of the next height
+ * @param record this node's last consensus record, if any
+ * @param lowest the lowest height above genesis from which all blocks are stored
+ * @param rebuiltFor the height of the block that caused the last UTXO set rebuild, or 0
+ * @param missedSlots the last known number of slots that the chain has missed
  * @param absences how long masternodes had been silent
- * @param blocks reads committed blocks, also those committed later
- * @param unspent reads the outputs that are unspent after the last commit that was written
- * @param finality reads what is locked and certified
- * @param recovery what this node has declared, signed and completed in recoveries
+ * @param blocks reads committed blocks, including those committed later
+ * @param unspent reads the UTXO set as of the last written commit
+ * @param finality reads locks and finality certificates
+ * @param recovery this node's recovery statement, signed record and completed recoveries
  */
 public record StoredChain(
         ChainState head,

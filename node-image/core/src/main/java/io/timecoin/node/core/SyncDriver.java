@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Fetches the blocks that this node lacks, proves each by its certificate and puts it on the chain. */
+/** Runs block sync: fetches missing blocks, verifies their certificates and commits them. */
 final class SyncDriver {
     private static final String OF_ANOTHER_BLOCK = "its certificate is of another block";
 
@@ -95,7 +95,7 @@ final class SyncDriver {
         perform(sync.peerGone(peer));
     }
 
-    /** The peer follows another chain: what it has proved counts no more, and it is asked for nothing. */
+    /** Excludes a peer that follows another chain: its proved height is dropped, and it gets no more requests. */
     void disregard(ConnectionId peer) {
         perform(sync.peerGone(peer));
     }
@@ -105,7 +105,7 @@ final class SyncDriver {
         return mirror;
     }
 
-    /** Why this node's chain is not that of its voters, if they have proved so. */
+    /** Returns why this node's chain conflicts with that of its voters, if they have proved that it does. */
     Optional<String> conflict() {
         return conflicting.reason();
     }
@@ -114,12 +114,12 @@ final class SyncDriver {
         sync.membersChanged(members.quorum(), members.contains(own), nodes);
     }
 
-    /** Asks every peer how far its chain goes. */
+    /** Requests the chain status of every peer. */
     void askAll() {
         perform(sync.askAll());
     }
 
-    /** The chain may have grown since the last call. */
+    /** Updates sync with the current height and reports progress. */
     void recheck() {
         perform(sync.committed(chain.height()));
         reportProgress();
@@ -138,7 +138,7 @@ final class SyncDriver {
         return sync.hasCaughtUp();
     }
 
-    /** Whether the node has no history of its own, and too few peers have said how far the chain goes. */
+    /** Whether the node has no history of its own, and too few peers have reported their heights. */
     boolean awaitsFirstAnswers() {
         return driver.abstention().needsQuorum()
                 ? !sync.hasHeardQuorum()
@@ -149,7 +149,7 @@ final class SyncDriver {
         return sync.isAsking();
     }
 
-    /** Height that a peer has proved or the operator knows of, or the node's own. */
+    /** Returns the sync target: a height that a peer has proved or that is configured, or else the node's own. */
     long target() {
         return sync.target();
     }
@@ -160,8 +160,7 @@ final class SyncDriver {
     }
 
     /**
-     * What is wrong with a peer's word that it has this height: one above this node's head counts only with a
-     * certificate that holds.
+     * Returns why a peer's claimed height is not accepted. A height above this node's head needs a valid certificate.
      */
     Optional<String> faultOfHeight(
             long height, Optional<ConsensusMessage.BlockCommit> certificate) {
@@ -179,22 +178,22 @@ final class SyncDriver {
         };
     }
 
-    /** The peer has forgotten the blocks below this height, but for the first. */
+    /** Records that the peer has pruned the blocks below this height, except genesis. */
     void keeps(ConnectionId peer, long lowest) {
         sync.keeps(peer, lowest);
     }
 
-    /** The lowest block above the head that a peer still has, where none has the next. */
+    /** Returns the lowest block above the head that a peer still has, if all peers have pruned the next one. */
     OptionalLong lowestLeft() {
         return sync.lowestLeft();
     }
 
-    /** The peer has this height. */
+    /** Records that the peer has proved this height. */
     void proved(ConnectionId peer, long height) {
         perform(sync.proved(peer, height));
     }
 
-    /** The peer's height could not be proved. Far ahead, its voters may just be unknown here. */
+    /** Records a height that could not be verified. If it is far ahead, its voters may just be unknown to this node. */
     void claimed(ConnectionId peer, long height) {
         if (chain.mayChangeMembers() && height > chain.height() + 1) {
             perform(sync.claimed(peer, height));
@@ -212,8 +211,7 @@ final class SyncDriver {
             }
             blocks.forEach(block -> consensus.expect(block.certificate()));
         }
-        // An honest peer may follow a recovery that this node's owner has yet to accept: it is not
-        // blamed.
+        // Do not blame the peer: it may follow a recovery that this node's owner has yet to accept.
         List<CertifiedBlock> usable =
                 blocks.stream().takeWhile(block -> !isUnaccepted(block)).toList();
         if (usable.size() < blocks.size()) {
@@ -251,7 +249,7 @@ final class SyncDriver {
         }
     }
 
-    /** Puts a fetched block on top of the chain: its certificate first, then the rules. */
+    /** Verifies a fetched block's certificate, then validates and commits the block. Returns the error, if any. */
     Optional<String> append(CertifiedBlock block) {
         Optional<String> refusal =
                 faultOfCertificate(block)
@@ -269,7 +267,8 @@ final class SyncDriver {
     }
 
     /**
-     * What a quorum has certified and is whole is refused for the outputs or the release of this node, not for the peer that sent it.
+     * If a sound, certified block is rejected, this node's UTXO set or release is at fault, and not the peer that sent
+     * the block.
      */
     private void noticeOwnFault(CertifiedBlock block, String refusal) {
         if (faultOfCertificate(block).or(() -> faultOfRecovery(block)).isPresent()) {
@@ -301,7 +300,7 @@ final class SyncDriver {
                 && block.certificate().height() == block.height();
     }
 
-    /** What is wrong with an old block, whose header is known to be right. */
+    /** Returns why a backfilled block is invalid. Its header is already known to be correct. */
     private Optional<String> faultOfOld(CertifiedBlock block) {
         CommitCertificate certificate = block.certificate();
         Optional<String> fault =

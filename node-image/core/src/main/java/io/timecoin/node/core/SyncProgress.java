@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalDouble;
 
-/** How fast blocks are fetched while the node lacks some. */
+/** Measures the block download rate during sync. */
 final class SyncProgress {
     private static final double MILLIS_PER_SECOND = 1e3;
 
@@ -13,7 +13,7 @@ final class SyncProgress {
     private Instant since = Instant.EPOCH;
     private long from;
 
-    /** Fetching begins from this head. */
+    /** Starts measuring from this height. */
     void begin(Instant now, long head) {
         fetching = true;
         since = now;
@@ -28,7 +28,7 @@ final class SyncProgress {
         return fetching;
     }
 
-    /** What {@code /status} shows. */
+    /** Returns the sync section of {@code /status}. */
     NodeStatus.Sync status(boolean asking, long head, long target, long backfillLeft, Instant now) {
         double seconds = Duration.between(since, now).toMillis() / MILLIS_PER_SECOND;
         double rate = fetching && seconds > 0 ? (head - from) / seconds : 0;

@@ -19,16 +19,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What is to be on disk before any {@link Act} of the same step, or of a later one, is done. */
+/** A change to the store that must be on disk before any {@link Act} of the same or a later step is performed. */
 public sealed interface Write extends NodeEffect {
-    /** What this node has signed and seen at the height being decided, in place of what is stored. */
+    /** Replaces the stored consensus record. */
     record KeepRecord(Bytes consensusRecord) implements Write {}
 
     /**
-     * A block as the new head, together with what it does to the UTXO set.
+     * Stores a block as the new head, together with its changes to the UTXO set.
      *
-     * @param after the state of the chain with the block
-     * @param membership the masternodes after it, where the block changes anything about them
+     * @param after the chain state after the block
+     * @param membership the masternodes after the block, if it changes them
      */
     record Commit(
             CertifiedBlock block,
@@ -41,30 +41,30 @@ public sealed interface Write extends NodeEffect {
         }
     }
 
-    /** A block right below those that are stored; of its height a certificate may be there. */
+    /** Stores a backfilled block below the lowest stored one. Its certificate may already be stored. */
     record KeepOld(CertifiedBlock block) implements Write {}
 
-    /** A certificate with more signatures for a block that is already stored. */
+    /** Replaces the certificate of a stored block with one that has more signatures. */
     record ReplaceCertificate(CommitCertificate certificate) implements Write {}
 
     /**
-     * That every input of the transaction is locked for it, and the transaction.
+     * Stores a transaction and locks all its inputs for it.
      *
      * @param lockedAt seconds since 1970
      */
     record Lock(Transaction transaction, long lockedAt) implements Write {}
 
     /**
-     * That the output is locked for no transaction at all.
+     * Marks an output as contested, which locks it against every transaction.
      *
      * @param lockedAt seconds since 1970
      */
     record Contest(OutPoint outpoint, long lockedAt) implements Write {}
 
-    /** That the locks of all sets of masternodes before this one are taken over. */
+    /** Records that the locks of all voter sets before this one have been taken over. */
     record Adopted(long set) implements Write {}
 
-    /** A payment that a lock report names. */
+    /** Stores a payment that a lock report names. */
     record KeepReported(ReportedPayment payment) implements Write {}
 
     /** Deletes the reported payment, which awaits this parent. */
@@ -73,29 +73,29 @@ public sealed interface Write extends NodeEffect {
     /** Deletes all reported payments. */
     record ClearReported() implements Write {}
 
-    /** That the key approves no payments up to this height, because its earlier locks are lost; 0 ends that. */
+    /** Records that the key approves no payments up to this height, because its earlier locks are lost; 0 clears it. */
     record Abstain(long through) implements Write {}
 
-    /** What this node has declared, signed and completed in recoveries, in place of what is stored. */
+    /** Replaces the stored recovery state. */
     record KeepRecovery(RecoveryState state) implements Write {}
 
-    /** The certificate of a transaction. */
+    /** Stores the finality certificate of a transaction. */
     record KeepCertificate(FinalityCertificate certificate) implements Write {}
 
-    /** What proves a masternode faulty; of each masternode the newest proof of its kind is enough. */
+    /** Stores evidence of double-signing. The newest evidence of each kind per masternode is enough. */
     record KeepEvidence(Evidence evidence) implements Write {}
 
-    /** How long masternodes have been silent, in place of what is stored. */
+    /** Replaces the stored durations for which masternodes have been silent. */
     record KeepAbsences(SortedMap<PublicKey, Duration> absences) implements Write {}
 
-    /** How many slots the chain has missed. */
+    /** Stores the number of slots that the chain has missed. */
     record CountMissedSlots(long count) implements Write {}
 
     /**
-     * That the outputs are not those that the masternodes have certified: they are made anew from the blocks when the
-     * store is opened next (consensus.md, Faults).
+     * Marks the UTXO set as different from the certified one, so that it is rebuilt from the blocks when the store is
+     * next opened (consensus.md, Faults).
      *
-     * @param height of the block that does not go onto them
+     * @param height the height of the block that does not apply to it
      */
     record Rebuild(long height) implements Write {}
 }

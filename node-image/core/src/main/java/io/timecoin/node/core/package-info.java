@@ -1,4 +1,4 @@
-/** The whole node as one state machine: events in, effects out. */
+/** Composes the node's state machines into {@code NodeCore}, routes peer messages to them, and builds the status. */
 @NullMarked
 package io.timecoin.node.core;
 

@@ -14,18 +14,18 @@ import io.timecoin.node.crypto.Signature;
 import java.util.OptionalInt;
 
 /**
- * Two messages of which a sound masternode signs one at most (consensus.md, Faults): its owner is faulty, or the key is
- * in use in two places. Both signatures hold, and anyone can check them who knows the network's id.
+ * Proof of double-signing: two conflicting messages signed by one key (consensus.md, Faults). The masternode is faulty,
+ * or its key is in use in two places. Both signatures are valid, and verifying them needs only the chain ID.
  */
 public sealed interface Evidence {
-    /** What was signed twice. The names are on disk. */
+    /** The type of the conflicting messages. The constants' names are stored on disk. */
     enum Kind {
         VOTES,
         PROPOSALS,
         APPROVALS
     }
 
-    /** The key that signed both. */
+    /** Returns the key that signed both messages. */
     PublicKey signer();
 
     default Kind kind() {
@@ -36,7 +36,7 @@ public sealed interface Evidence {
         };
     }
 
-    /** The binary form. */
+    /** Returns the binary form. */
     default Bytes toBytes() {
         return EvidenceCodec.write(this);
     }
@@ -62,7 +62,7 @@ public sealed interface Evidence {
     record TwoProposals(
             PublicKey signer, long height, int round, SignedBlock first, SignedBlock second)
             implements Evidence {
-        /** Evidence without the blocks, which may have megabytes. */
+        /** Creates evidence without the blocks, which may be megabytes in size. */
         public static TwoProposals of(Proposal first, Proposal second) {
             return new TwoProposals(
                     first.proposer(),
@@ -74,10 +74,10 @@ public sealed interface Evidence {
     }
 
     /**
-     * What a signature under a proposal covers besides height and round.
+     * A proposal's signature and the fields that it covers besides height and round.
      *
-     * @param block its hash
-     * @param content SHA-256 of the whole block in binary form
+     * @param block the block hash
+     * @param content the SHA-256 of the whole block in binary form
      * @param validRound as in the proposal
      */
     record SignedBlock(Hash block, Hash content, OptionalInt validRound, Signature signature) {
@@ -90,7 +90,7 @@ public sealed interface Evidence {
         }
     }
 
-    /** Approvals of two transactions that spend one output, in one set of masternodes. */
+    /** Approvals, within one voter set, of two transactions that spend the same output. */
     record TwoApprovals(
             PublicKey signer, OutPoint output, ApprovedSpend first, ApprovedSpend second)
             implements Evidence {}
@@ -98,7 +98,7 @@ public sealed interface Evidence {
     /**
      * A transaction that the signer has approved.
      *
-     * @param approval the part of a certificate that is the signer's
+     * @param approval a certificate that holds only the signer's approval
      */
     record ApprovedSpend(Transaction transaction, FinalityCertificate approval) {}
 }

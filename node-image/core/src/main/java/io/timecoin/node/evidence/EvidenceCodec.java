@@ -19,7 +19,7 @@ import io.timecoin.node.evidence.Evidence.TwoVotes;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The stored form of {@link Evidence}: its kind, who signed, and what. */
+/** Encodes and decodes stored {@link Evidence}: its kind, the signer, and the two signed messages. */
 final class EvidenceCodec {
     private EvidenceCodec() {}
 

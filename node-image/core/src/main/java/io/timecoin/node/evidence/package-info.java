@@ -1,4 +1,4 @@
-/** Proof that a masternode is faulty: what it signed and may not have signed together (consensus.md, Faults). */
+/** Evidence that a masternode has double-signed (consensus.md, Faults). */
 @NullMarked
 package io.timecoin.node.evidence;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The newest heartbeat of one masternode and who has seen it. */
+/** Holds the newest heartbeat of one masternode, its witnesses, and the masternode's uptime. */
 final class HeartbeatRecord {
     private final Uptime uptime = new Uptime();
     private final Set<PublicKey> witnesses = new TreeSet<>();
@@ -21,13 +21,13 @@ final class HeartbeatRecord {
     private long seen;
     private long count;
 
-    /** Whether a heartbeat follows the newest one; sequences are unsigned. */
+    /** Whether a heartbeat is newer than the stored one. Sequence numbers are unsigned. */
     boolean isFollowedBy(Heartbeat heartbeat) {
         return newest.isEmpty()
                 || Long.compareUnsigned(heartbeat.sequence(), newest.get().sequence()) > 0;
     }
 
-    /** A heartbeat that follows: whoever had seen the one before has not seen this one. */
+    /** Stores a newer heartbeat, which has no witnesses yet. */
     void put(Heartbeat heartbeat) {
         newest = Optional.of(heartbeat);
         witnesses.clear();
@@ -46,7 +46,7 @@ final class HeartbeatRecord {
         witnesses.add(witness);
     }
 
-    /** Counts the newest heartbeat once, when enough have seen it: the reference counts it again for each one more. */
+    /** Counts the newest heartbeat once it has enough witnesses. A reference node recounts it for each further one. */
     void verify(int needed) {
         if (witnesses.size() >= needed && newest.isPresent() && !newest.equals(verified)) {
             verified = newest;
@@ -55,7 +55,7 @@ final class HeartbeatRecord {
         }
     }
 
-    /** One interval is over. What was before the first heartbeat could come counts against nobody. */
+    /** Ends an interval. The time before the first heartbeat could have arrived does not count as downtime. */
     void tick(Instant now) {
         Instant since = watchedSince.orElse(now);
         watchedSince = Optional.of(since);
@@ -91,28 +91,28 @@ final class HeartbeatRecord {
                 uptime.share() * 100 >= member.tier().leastUptimePercent());
     }
 
-    /** In how many of the newest intervals a masternode was seen alive. */
+    /** Tracks in how many of the recent intervals a masternode was alive. */
     private static final class Uptime {
-        /** Intervals that count: a day of the longest ones. */
+        /** The number of intervals in the window: one day at the longest interval. */
         static final int WINDOW = 1_440;
 
         private final BitSet alive = new BitSet(WINDOW);
         private long intervals;
         private long total;
 
-        /** One more interval is over. */
+        /** Records a completed interval. */
         void add(boolean wasAlive) {
             alive.set((int) (intervals % WINDOW), wasAlive);
             intervals++;
             total += wasAlive ? 1 : 0;
         }
 
-        /** Share of the intervals in the window, from 0 to 1; 1 while none is over. */
+        /** Returns the fraction of the window in which the masternode was alive; 1 before the first interval ends. */
         double share() {
             return intervals == 0 ? 1 : (double) alive.cardinality() / Math.min(intervals, WINDOW);
         }
 
-        /** Intervals since the beginning in which it was alive. */
+        /** Returns the total number of intervals in which the masternode was alive. */
         long total() {
             return total;
         }

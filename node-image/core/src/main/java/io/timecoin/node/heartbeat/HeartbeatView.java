@@ -7,17 +7,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What this node knows of the heartbeats of one masternode, since the process started.
+ * The heartbeat statistics of one masternode since this process started.
  *
- * @param sequence of the newest verified heartbeat
- * @param verifiedAt the time that it names
- * @param aliveSince the time of the first one of an unbroken row
- * @param seen heartbeats that came
- * @param verified heartbeats that enough witnesses have seen
- * @param witnesses of the newest heartbeat so far
- * @param uptime share of the intervals with a verified heartbeat, from 0 to 1
- * @param totalUptime those intervals together
- * @param meetsTier whether the uptime is what the tier asks for; nothing follows from it in blocks
+ * @param sequence the sequence number of the newest verified heartbeat
+ * @param verifiedAt the timestamp of that heartbeat
+ * @param aliveSince the timestamp of the first heartbeat of the current unbroken run
+ * @param seen the number of heartbeats received
+ * @param verified the number of heartbeats with enough witnesses
+ * @param witnesses the number of witnesses of the newest heartbeat so far
+ * @param uptime the fraction of intervals with a verified heartbeat, from 0 to 1
+ * @param totalUptime the total length of those intervals
+ * @param meetsTier whether the uptime meets the tier's requirement; this does not affect blocks
  */
 public record HeartbeatView(
         Member member,
@@ -30,7 +30,7 @@ public record HeartbeatView(
         double uptime,
         Duration totalUptime,
         boolean meetsTier) {
-    /** Whether its newest verified heartbeat still counts. */
+    /** Whether the newest verified heartbeat has not expired. */
     public boolean isActive(Instant now) {
         return verifiedAt.filter(time -> Heartbeat.isTimely(time, now)).isPresent();
     }

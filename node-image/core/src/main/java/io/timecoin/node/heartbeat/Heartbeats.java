@@ -20,24 +20,24 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Which voters say that they are alive, and who has seen it (protocol.md, Heartbeats, consensus.md, Membership).
- * Each signs a heartbeat in every interval; its witnesses sign that they saw it; with enough of them it is verified.
- * That is a view for people and operators: who decides a height follows from blocks alone.
+ * Tracks the heartbeats of voters and their attestations (protocol.md, Heartbeats; consensus.md, Membership). Each
+ * voter signs a heartbeat every interval, witnesses attest it, and enough attestations verify it. The result is for
+ * monitoring only: the voter set follows from blocks alone.
  *
- * <p>A heartbeat or attestation comes from whoever signed it, so a masternode costs its peers one check of a signature
- * for each of its messages, and nobody else costs any.
+ * <p>A heartbeat or attestation must come from its signer, so each message of a voter costs its peers one signature
+ * check, and the messages of other nodes cost none.
  */
 public final class Heartbeats {
-    /** Masternodes that attest one heartbeat: enough for any quorum of witnesses, and a bound in large networks. */
+    /** Voters that may attest one heartbeat: enough for any witness quorum, and a bound in large networks. */
     static final int WITNESSES = 16;
 
-    /** So many witnesses verify a heartbeat, where the quorum is not smaller. */
+    /** The number of witnesses that verify a heartbeat, unless the quorum is smaller. */
     private static final int NEEDED = 3;
 
-    /** Witnesses that send their attestation: two may fail to. */
+    /** The number of witnesses that send their attestation, which tolerates two failures. */
     private static final int SENDERS = NEEDED + 2;
 
-    /** The longest time between two heartbeats: three fit into the time that one counts. */
+    /** The longest heartbeat interval: three fit into the time for which a heartbeat is valid. */
     private static final Duration LONGEST = Duration.ofSeconds(60);
 
     private static final Duration SHORTEST = Duration.ofSeconds(5);
@@ -48,17 +48,17 @@ public final class Heartbeats {
     private final Duration interval;
     private final SortedMap<PublicKey, HeartbeatRecord> records = new TreeMap<>();
 
-    /** Whose newest heartbeat has a hash. */
+    /** Maps the hash of each voter's newest heartbeat to that voter. */
     private final Map<Hash, PublicKey> authors = new TreeMap<>();
 
-    /** The newest attestation of each witness that came before its heartbeat, as links are not equally fast. */
+    /** Attestations that arrived before their heartbeat, by witness, because links differ in latency. */
     private final SortedMap<PublicKey, SortedMap<Hash, Attestation>> early = new TreeMap<>();
 
     private MemberSet members;
     private Optional<Member> ownStandby = Optional.empty();
     private long sequence;
 
-    /** @param own whose heartbeats this node signs, while it is a masternode */
+    /** Creates a tracker; {@code own} signs this node's heartbeats while it is a masternode. */
     public Heartbeats(
             Signer own, SignatureVerifier signatures, Duration blockInterval, MemberSet members) {
         this.own = own;
@@ -67,7 +67,7 @@ public final class Heartbeats {
         this.members = members;
     }
 
-    /** Five blocks, but not more than a minute: a test network shows sooner who is away. */
+    /** Five block intervals, between 5 s and a minute, so that a test network detects absent nodes sooner. */
     private static Duration intervalOf(Duration blockInterval) {
         Duration blocks = blockInterval.multipliedBy(BLOCKS);
         if (blocks.compareTo(LONGEST) > 0) {
@@ -81,7 +81,7 @@ public final class Heartbeats {
         return interval;
     }
 
-    /** The masternodes have changed; who has left is forgotten. */
+    /** Updates the voter set and drops the state of voters that have left. */
     public void membersChanged(MemberSet changed) {
         members = changed;
         records.keySet().removeIf(key -> !changed.contains(key));
@@ -90,17 +90,17 @@ public final class Heartbeats {
     }
 
     /**
-     * This node's registration while it is a standby. A standby signs heartbeats too. It is sent no attestations, so a
-     * voter's signature alone verifies a heartbeat there.
+     * Sets this node's registration while it is a standby. A standby signs heartbeats too. It receives no attestations,
+     * so it treats a voter's heartbeat as verified by the signature alone.
      */
     public void standBy(Optional<Member> registration) {
         ownStandby = registration;
     }
 
     /**
-     * An interval is over.
+     * Ends an interval.
      *
-     * @return this masternode's next heartbeat; nothing of a node that is none
+     * @return this node's next heartbeat, or empty if it is not a masternode
      */
     public Optional<Heartbeat.Signed> tick(Instant now) {
         members.members().forEach(member -> record(member.publicKey()).tick(now));
@@ -110,7 +110,7 @@ public final class Heartbeats {
         return ofVoter.or(() -> ownStandby.map(member -> beat(member, now)));
     }
 
-    /** The number grows through restarts without being stored: it is the time, or one more than the last. */
+    /** The sequence increases across restarts without being stored: it is the time, or the last one plus 1. */
     private Heartbeat.Signed beat(Member member, Instant now) {
         sequence = Math.max(sequence + 1, now.getEpochSecond());
         Heartbeat heartbeat =
@@ -119,11 +119,11 @@ public final class Heartbeats {
     }
 
     /**
-     * A heartbeat came.
+     * Handles a heartbeat.
      *
-     * @param sender who is believed to have sent it: whoever has proved a key speaks for it, and masternodes pass on what
-     *     others have signed
-     * @return this masternode's attestation, if it is a witness of it
+     * @param sender the presumed author: an authenticated peer speaks for its own key, and voters relay the messages of
+     *     others
+     * @return this node's attestation, if it is a witness of the heartbeat
      */
     public Optional<Attestation.Signed> received(
             PublicKey sender, Heartbeat.Signed message, Instant now) {
@@ -141,12 +141,12 @@ public final class Heartbeats {
         return attest(heartbeat, now);
     }
 
-    /** Whether it is the newest of its masternode. */
+    /** Whether the heartbeat is the newest of its masternode. */
     public boolean isNewest(Heartbeat heartbeat) {
         return heartbeat.publicKey().equals(authors.get(heartbeat.hash()));
     }
 
-    /** Whether the attestation counts, or waits for its heartbeat. */
+    /** Whether the attestation has been counted or is waiting for its heartbeat. */
     public boolean isTaken(Attestation attestation) {
         PublicKey witness = attestation.publicKey();
         PublicKey author = authors.get(attestation.heartbeat());
@@ -189,9 +189,9 @@ public final class Heartbeats {
     }
 
     /**
-     * An attestation came.
+     * Handles an attestation.
      *
-     * @param sender as of a heartbeat
+     * @param sender the presumed author, as for a heartbeat
      */
     public void received(PublicKey sender, Attestation.Signed message, Instant now) {
         Attestation attestation = message.attestation();
@@ -217,7 +217,7 @@ public final class Heartbeats {
         }
     }
 
-    /** One for each masternode is all that a witness has to say in an interval. */
+    /** Buffers an early attestation. An honest witness sends at most one per voter in an interval. */
     private void keepEarly(Attestation attestation) {
         SortedMap<Hash, Attestation> waiting =
                 early.computeIfAbsent(attestation.publicKey(), _ -> new TreeMap<>());
@@ -240,7 +240,7 @@ public final class Heartbeats {
         return members.find(key).filter(member -> member.name().equals(name)).isPresent();
     }
 
-    /** Those that follow in the set from where the heartbeat's hash points, its author left out. */
+    /** The witnesses are consecutive voters from an index given by the heartbeat's hash, excluding its author. */
     private boolean isWitness(PublicKey witness, PublicKey author, Hash heartbeat) {
         int size = members.size();
         List<Member> all = members.members();
@@ -254,8 +254,8 @@ public final class Heartbeats {
     }
 
     /**
-     * Whether peers need this node's attestation of the heartbeat. Each goes to every peer, so only the first few witnesses that
-     * are there send theirs.
+     * Whether peers need this node's attestation of the heartbeat. Each attestation goes to every peer, so only the
+     * first few connected witnesses send theirs.
      */
     public boolean isAttestationNeeded(Heartbeat heartbeat, Predicate<Member> isConnected) {
         List<Member> all = members.members();
@@ -273,7 +273,7 @@ public final class Heartbeats {
         return Math.floorMod(ByteBuffer.wrap(heartbeat.bytes().toArray()).getInt(), members.size());
     }
 
-    /** min(3, q − 1): witnesses that verify a heartbeat. */
+    /** Returns the number of witnesses that verify a heartbeat: min(3, quorum − 1), or 0 on a standby. */
     private int needed() {
         return ownStandby.isPresent() ? 0 : Math.min(NEEDED, members.quorum() - 1);
     }
@@ -282,7 +282,7 @@ public final class Heartbeats {
         return records.computeIfAbsent(key, _ -> new HeartbeatRecord());
     }
 
-    /** All masternodes, in the order of the set. */
+    /** Returns the statistics of all voters, in the order of the voter set. */
     public List<HeartbeatView> view() {
         return members.members().stream()
                 .map(member -> record(member.publicKey()).view(member, interval))

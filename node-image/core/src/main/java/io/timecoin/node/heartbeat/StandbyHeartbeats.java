@@ -14,10 +14,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The heartbeats of standbys, by which voters seat them and deregister absent ones (consensus.md, Membership). A standby signs
- * one only while it has caught up. Nobody attests it, so it costs a voter one signature check.
+ * Tracks the heartbeats of standbys, by which voters seat them or deregister absent ones (consensus.md, Membership). A
+ * standby signs one only while it is synced. It is not attested, so it costs a voter one signature check.
  *
- * <p>Voters hear every standby. Other nodes hear only those that they are connected with. Nothing is stored.
+ * <p>Voters hear every standby. Other nodes hear only those that they are connected to. Nothing is stored.
  */
 public final class StandbyHeartbeats {
     /** Blocks that a standby at the head may lack: its copy of a block and its heartbeat are both in transit. */
@@ -37,10 +37,7 @@ public final class StandbyHeartbeats {
     private final SortedMap<PublicKey, Long> heights = new TreeMap<>();
     private final SortedSet<PublicKey> relayed = new TreeSet<>();
 
-    /**
-     * @param interval between two heartbeats
-     * @param standbys finds a current standby by its key
-     */
+    /** Creates a tracker for this heartbeat interval; {@code standbys} finds a current standby by its key. */
     public StandbyHeartbeats(
             SignatureVerifier signatures,
             Duration interval,
@@ -51,7 +48,7 @@ public final class StandbyHeartbeats {
         this.standbys = standbys;
     }
 
-    /** Takes a heartbeat and returns whether it is its standby's newest. Further copies cost no signature check. */
+    /** Handles a heartbeat and returns whether it is its standby's newest. Duplicates cost no signature check. */
     public boolean received(Heartbeat.Signed message, Instant now) {
         Heartbeat heartbeat = message.heartbeat();
         PublicKey author = heartbeat.publicKey();
@@ -82,8 +79,8 @@ public final class StandbyHeartbeats {
     }
 
     /**
-     * A copy of the standby's newest heartbeat named this height. The height is not signed, so a relay can lie: a low one ends
-     * no run, and a high one counts only for the moment at which the heartbeat first arrived.
+     * Records the height sent with the standby's newest heartbeat. The height is not signed, so a relay can lie: a low
+     * one ends no run, and a high one counts only for the moment at which the heartbeat first arrived.
      *
      * @param head the height of this node
      */
@@ -104,7 +101,7 @@ public final class StandbyHeartbeats {
         return relayed.add(standby);
     }
 
-    /** Forgets masternodes that were seated or deregistered. */
+    /** Drops the masternodes that were seated or deregistered. */
     public void membersChanged() {
         heard.keySet().removeIf(key -> standbys.apply(key).isEmpty());
         runs.keySet().retainAll(heard.keySet());

@@ -7,7 +7,7 @@ import io.timecoin.node.masternode.Membership;
 import java.util.List;
 import java.util.Optional;
 
-/** The node's chain, as a recovery sees it at each event. */
+/** The read-only view of the node's chain that a recovery needs. */
 public interface RecoveryChain {
 
     /** The height of the head. */
@@ -19,6 +19,6 @@ public interface RecoveryChain {
     /** The masternodes after the head. */
     Membership membership();
 
-    /** The UTXO digest after each of these blocks on top of the head; empty if they spend what does not exist. */
+    /** Returns the UTXO digest after each of these blocks on top of the head; empty if they spend a missing output. */
     Optional<List<Hash>> digestsAfter(List<Block> blocks);
 }

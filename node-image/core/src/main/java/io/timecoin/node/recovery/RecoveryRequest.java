@@ -6,7 +6,7 @@ import io.timecoin.node.crypto.NodeId;
 import java.util.List;
 import java.util.SortedSet;
 
-/** What a node's owner asks of it during a recovery. Only {@link Preview} is safe to accept from anybody else. */
+/** A request from a node's owner during a recovery. Only {@link Preview} is safe to accept from anyone else. */
 public sealed interface RecoveryRequest {
 
     /** Returns the statement that the node would sign, and changes nothing. */

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node stores about recoveries. Like its votes and locks, it survives a reset of the blocks.
+ * The persistent recovery state of a node. Like its votes and locks, it survives a reset of the blocks.
  *
- * @param statement its newest one; while there is one, the node neither votes nor approves
+ * @param statement its newest statement; while there is one, the node neither votes nor approves
  * @param signed the record that it signed last, until that recovery is complete
  * @param completed the recoveries whose blocks it has committed, oldest first
  */
@@ -27,19 +27,19 @@ public record RecoveryState(
 
     private static final int VERSION = 1;
 
-    /** In place of the statement's position in the record, which saves storing a full mempool twice. */
+    /** The index of a statement that is not in the record. An index avoids storing a full mempool twice. */
     private static final int APART = -1;
 
     public RecoveryState {
         completed = List.copyOf(completed);
     }
 
-    /** Whether it equals {@link #NONE}; asked after every event. */
+    /** Whether this equals {@link #NONE}; called after every event. */
     public boolean isNone() {
         return statement.isEmpty() && signed.isEmpty() && completed.isEmpty();
     }
 
-    /** The stored form. */
+    /** Returns the stored form. */
     public Bytes toBytes() {
         BincodeWriter out = new BincodeWriter().u32(VERSION);
         int position =

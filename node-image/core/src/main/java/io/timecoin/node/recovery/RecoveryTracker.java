@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One node's part in recoveries (consensus.md, Recovery): which records it accepts and, as a survivor, what it has
- * declared and signed. Every change of its state goes to the store before the answer that depends on it.
+ * Tracks one node's role in recoveries (consensus.md, Recovery): the records that it accepts and, as a survivor, its
+ * statement and signed record. Every state change is persisted before the response that depends on it.
  */
 public final class RecoveryTracker {
     private final Genesis genesis;
@@ -39,7 +39,7 @@ public final class RecoveryTracker {
     /** The plan of {@link RecoveryState#signed()}. */
     private Optional<RecoveryPlan> signedPlan;
 
-    /** @param store persists a new state */
+    /** Restores the tracker from its stored state; {@code store} persists each new state. */
     public RecoveryTracker(
             Genesis genesis,
             Signer own,
@@ -69,7 +69,7 @@ public final class RecoveryTracker {
                         .orElse(true);
     }
 
-    /** What this node has declared, signed and completed. */
+    /** Returns this node's statement, signed record and completed recoveries. */
     public RecoveryState state() {
         return state;
     }
@@ -95,7 +95,7 @@ public final class RecoveryTracker {
                 .toList();
     }
 
-    /** Those of {@link #required} at or below the head. */
+    /** Returns the {@link #required} recoveries at or below the head. */
     public List<RecoveryId> reached() {
         return required().stream().filter(id -> id.height() <= chain.height()).toList();
     }
@@ -115,7 +115,7 @@ public final class RecoveryTracker {
                 && accepted().anyMatch(id -> id.certifies(chainId, certificate, signatures));
     }
 
-    /** An accepted recovery above the head. Until then, this node does not know the voters of higher blocks. */
+    /** Returns an accepted recovery above the head. Until it is reached, the voters of higher blocks are unknown. */
     public Optional<RecoveryId> awaited() {
         if (configured.isEmpty() && state.isNone()) {
             return Optional.empty();
@@ -128,7 +128,7 @@ public final class RecoveryTracker {
                 .or(() -> signed);
     }
 
-    /** Why this node neither votes nor approves, as part of a sentence about it. */
+    /** Returns why this node neither votes nor approves, as a clause whose subject is the node. */
     public Optional<String> suspension() {
         return awaited()
                 .map(id -> "waits for the blocks of recovery " + id)
@@ -165,7 +165,7 @@ public final class RecoveryTracker {
         return state.signed().filter(_ -> !signedBlocks().isEmpty());
     }
 
-    /** The blocks above the head of the record that this node has signed; none if the chain has gone another way. */
+    /** Returns the signed record's blocks above the head, or none if the chain has committed different blocks. */
     private List<Block> signedBlocks() {
         List<Block> blocks = signedPlan.map(RecoveryPlan::blocks).orElse(List.of());
         boolean superseded =
@@ -182,14 +182,17 @@ public final class RecoveryTracker {
         return blocks.stream().filter(block -> block.height() > chain.height()).toList();
     }
 
-    /** Stops this node and signs its statement. */
+    /** Stops this node from voting and signs its statement. */
     public RecoveryAnswer declare(Statement statement) {
         SignedStatement signed = statement.sign(chainId, own);
         change(new RecoveryState(Optional.of(signed), state.signed(), state.completed()));
         return new RecoveryAnswer.Declared(signed);
     }
 
-    /** Lets this node vote again. That is safe while it has signed no record, because a record needs every survivor. After a reset, it also forgets the recoveries above its head. */
+    /**
+     * Lets this node vote again. That is safe while it has signed no record, because a record needs every survivor.
+     * After a reset, it also drops the completed recoveries above its head.
+     */
     public RecoveryAnswer withdraw() {
         if (!signedBlocks().isEmpty()) {
             return refused(
@@ -204,7 +207,7 @@ public final class RecoveryTracker {
     /**
      * Signs a record.
      *
-     * @throws RecoveryRefused if its statements do not fit together
+     * @throws RecoveryRefused if its statements are inconsistent
      */
     public RecoveryAnswer sign(RecoveryRecord record, boolean acceptLoss) {
         RecoveryPlan plan = record.plan(genesis, signatures);
@@ -307,14 +310,14 @@ public final class RecoveryTracker {
      */
     public record Completion(RecoveryId id, Optional<RecoveryPlan> survived) {}
 
-    /** Hands over the recoveries completed since the last call. */
+    /** Returns the recoveries completed since the last call. */
     public List<Completion> takeCompletions() {
         List<Completion> taken = List.copyOf(completions);
         completions.clear();
         return taken;
     }
 
-    /** The chain has grown by a block with this certificate. */
+    /** Completes the accepted recovery, if any, that ends with the block of this certificate. */
     public void committed(CommitCertificate certificate) {
         accepted()
                 .filter(id -> id.height() == certificate.height() && id.names(chainId, certificate))

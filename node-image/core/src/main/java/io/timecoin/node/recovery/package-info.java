@@ -1,4 +1,4 @@
-/** One node's part in recovering a chain that has lost its quorum. */
+/** Tracks one node's role in recovering a chain that has lost its quorum. */
 @NullMarked
 package io.timecoin.node.recovery;
 

@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How long each masternode has been silent. Only time in which this node runs and blocks come counts: in a halt, a
- * hibernation or a partition, a masternode's silence says nothing about it (consensus.md, Seats).
+ * Tracks how long each masternode has been silent. Only time in which this node runs and blocks are committed counts:
+ * during a halt, hibernation or partition, silence says nothing about a masternode (consensus.md, Seats).
  */
 public final class Attendance {
-    /** Silences are stored this often within {@link RuleSettings#awayAfter}; a restart forgets the rest. */
+    /** Silences are persisted this many times per {@link RuleSettings#awayAfter}; a restart loses the rest. */
     private static final int SAVES = 6;
 
     private final Duration awayAfter;
@@ -26,7 +26,7 @@ public final class Attendance {
     private Duration watched = Duration.ZERO;
     private Duration savedAt = Duration.ZERO;
 
-    /** @param stored what {@link #takeUnsaved} last returned before the process started */
+    /** Restores the tracker from the last result of {@link #takeUnsaved} before the process started. */
     public Attendance(
             RuleSettings settings,
             Duration blockInterval,
@@ -40,7 +40,7 @@ public final class Attendance {
     }
 
     /**
-     * A block was committed.
+     * Updates the silences after a block is committed.
      *
      * @param heard every masternode that this node watches, with the time of its last sign of life
      */
@@ -63,7 +63,7 @@ public final class Attendance {
         return gap.compareTo(longestGap) > 0;
     }
 
-    /** A stored silence may have ended unnoticed, so it counts only after this process has seen it last. */
+    /** A stored silence may have ended unnoticed, so it counts only once this process has seen it continue. */
     public Duration silence(PublicKey key) {
         Duration silence = silences.getOrDefault(key, Duration.ZERO);
         return watched.compareTo(awayAfter) < 0 && watched.compareTo(silence) < 0
@@ -71,7 +71,7 @@ public final class Attendance {
                 : silence;
     }
 
-    /** The long silences, if it is time to store them and they differ from what is stored. */
+    /** Returns the long silences if it is time to persist them and they differ from the stored ones. */
     public Optional<SortedMap<PublicKey, Duration>> takeUnsaved() {
         Duration period = awayAfter.dividedBy(SAVES);
         if (watched.minus(savedAt).compareTo(period) < 0) {

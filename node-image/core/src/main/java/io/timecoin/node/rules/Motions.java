@@ -17,9 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The changes that one voter supports at a height, by what it has seen of the others (consensus.md, Seats).
+ * Decides which rule set and seat changes a voter supports at a height, from its own view (consensus.md, Seats).
  *
- * @param voters all of the height, this one too
+ * @param voters all voters of the height, including this one
  * @param tookOver whether this voter has completed its lock handover
  */
 public record Motions(
@@ -38,39 +38,39 @@ public record Motions(
     }
 
     /**
-     * What is known of a voter.
+     * This node's view of a voter.
      *
-     * @param agreed the highest number of rules that it agrees to
+     * @param agreed the highest rule set number that it signals
      * @param live whether it is present and at the head
-     * @param silent how long no vote of it was heard, by {@link Attendance}
-     * @param unsigned the slots of the newest blocks that lack its signature; after a halt these pass within minutes
+     * @param silent how long no vote from it was received, according to {@link Attendance}
+     * @param unsigned the slot time spanned by the newest blocks without its signature; it grows quickly after a halt
      */
     public record Voter(
             Member member, int agreed, boolean live, Duration silent, Duration unsigned) {}
 
     /**
-     * What is known of a standby.
+     * This node's view of a standby.
      *
      * @param listed whether this voter's owner has endorsed it
      * @param atHead how long it has been at the head without a break; empty if it is not there now
-     * @param absent how long no heartbeat of it was heard, by {@link Attendance}
+     * @param absent how long no heartbeat from it was received, according to {@link Attendance}
      */
     public record Standby(
             Member member, boolean listed, Optional<Duration> atHead, Duration absent) {}
 
-    /** All that it would propose, the most urgent first. A block carries one change. */
+    /** Returns all changes that this voter would propose, the most urgent first. A block carries one change. */
     public Stream<BlockTerms> proposals() {
         return Stream.concat(
                 inForce.next().filter(_ -> mayMoveOn()).map(BlockTerms::new).stream(),
                 motions().map(motion -> new BlockTerms(inForce, Optional.of(motion))));
     }
 
-    /** Whether it votes for a valid block with these terms. */
+    /** Whether this voter votes for a valid block with these terms. */
     public boolean supports(BlockTerms terms) {
         return terms.equals(new BlockTerms(inForce)) || proposals().anyMatch(terms::equals);
     }
 
-    /** Who has not agreed to the next rules; nobody where there are none. */
+    /** Returns the voters that have not signalled the next rule set; empty if there is no next one. */
     public List<Member> awaited() {
         return inForce.next().isEmpty() ? List.of() : lagging().map(Voter::member).toList();
     }
@@ -80,7 +80,7 @@ public record Motions(
         return standby.listed() || wasUnseated(standby);
     }
 
-    /** Why this voter opposes a seat for the standby, if it does; completes "waits for". */
+    /** Returns why this voter opposes a seat for the standby, if it does, as text that follows "waits for". */
     public Optional<String> obstacle(Standby standby) {
         if (!isEndorsed(standby)) {
             return Optional.of("an endorsement by this node's owner");
@@ -105,7 +105,7 @@ public record Motions(
                 : Optional.of("a live quorum of the larger set");
     }
 
-    /** Those who go on must be able to spare some. */
+    /** Whether the next rule set may activate. The voters that signal it must retain some fault tolerance. */
     private boolean mayMoveOn() {
         MemberSet set = membership.set();
         int needed = set.quorum() + (set.size() - set.quorum()) / 2;
@@ -153,7 +153,7 @@ public record Motions(
                 .map(standby -> new Motion(kind, standby.member().publicKey()));
     }
 
-    /** Under rule set 2. Nobody while changes wait: it might be back before its turn. */
+    /** Applies under rule set 2. Empty while changes are queued: the voter might be back before its turn. */
     private Stream<Motion> absentVoters() {
         return voters.stream()
                 .filter(voter ->

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Holds back a change that this leader proposed without success, since each attempt costs a round. Other changes are not
+ * Delays a change that this leader proposed without success, since each attempt costs a round. Other changes are not
  * delayed. The pause starts short, because a round also fails when a voter is merely slow, and doubles up to a limit.
  */
 public final class ProposalBackoff {
@@ -20,7 +20,7 @@ public final class ProposalBackoff {
     private final Duration longest;
     private final Map<BlockTerms, Pause> pauses = new LinkedHashMap<>();
 
-    /** @param longest the limit of a pause */
+    /** Creates a backoff whose pauses grow up to {@code longest}. */
     public ProposalBackoff(Duration blockInterval, Duration longest) {
         this.first = blockInterval.multipliedBy(FIRST_BLOCKS);
         this.longest = longest;
@@ -32,7 +32,7 @@ public final class ProposalBackoff {
         return pause == null || !now.isBefore(pause.until());
     }
 
-    /** The change counts as refused until it is {@link #carried}. */
+    /** Starts a pause for the change, which counts as rejected until it is {@link #carried}. */
     public void proposed(BlockTerms change, Instant now) {
         Pause last = pauses.get(change);
         Duration doubled = last == null ? first : last.length().multipliedBy(2);
@@ -41,7 +41,7 @@ public final class ProposalBackoff {
         pauses.put(change, new Pause(length, now.plus(length)));
     }
 
-    /** A block has made the change. */
+    /** Clears the pause of a change that a block has committed. */
     public void carried(BlockTerms change) {
         pauses.remove(change);
     }

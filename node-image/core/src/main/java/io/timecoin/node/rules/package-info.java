@@ -1,4 +1,4 @@
-/** When masternodes vote for the next rules, or for taking an absent one out of the set (consensus.md, Rules). */
+/** Decides when a voter supports the next rule set, or a change of seats (consensus.md, Rules). */
 @NullMarked
 package io.timecoin.node.rules;
 

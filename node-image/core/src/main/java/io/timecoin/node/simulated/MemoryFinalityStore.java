@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What a node keeps of payments, as its store would. It begins empty. */
+/** An in-memory {@link FinalityStore} for simulations and tests. It starts empty. */
 public final class MemoryFinalityStore implements FinalityStore {
     private final Map<OutPoint, OutputLock> locks = new TreeMap<>();
     private final Map<Hash, Transaction> pending = new TreeMap<>();
@@ -85,12 +85,12 @@ public final class MemoryFinalityStore implements FinalityStore {
         pending.clear();
     }
 
-    /** To be read and changed. */
+    /** Returns the mutable map of certificates. */
     public Map<Hash, FinalityCertificate> certificates() {
         return certificates;
     }
 
-    /** The transactions of all blocks, to be read and changed. */
+    /** Returns the mutable set of the txids of all blocks. */
     public Set<Hash> inBlocks() {
         return inBlocks;
     }

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Keyed hashes in place of signatures: nobody in a test forges them without the secret, and thousands of runs take seconds.
- * Verifies those of its own signers only.
+ * Replaces signatures with keyed hashes, which a test cannot forge without the secret, so that thousands of runs take
+ * seconds. It verifies only the signatures of its own signers.
  */
 public final class StubSignatures implements SignatureVerifier {
     private final Map<PublicKey, Bytes> secrets = new TreeMap<>();
 
-    /** A signer whose key follows from the name. */
+    /** Returns a signer whose key is derived from the name. */
     public Signer signer(String name) {
         Bytes secret = Sha256.hash(Bytes.utf8("secret of " + name)).bytes();
         PublicKey key = new PublicKey(Sha256.hash(secret).bytes());

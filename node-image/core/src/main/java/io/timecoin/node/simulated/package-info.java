@@ -1,4 +1,4 @@
-/** Stand-ins for signatures and storage, for simulations and tests. A real node never uses them. */
+/** Test doubles for signatures and storage, for simulations and tests. A real node never uses them. */
 @NullMarked
 package io.timecoin.node.simulated;
 

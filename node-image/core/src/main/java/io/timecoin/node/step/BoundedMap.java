@@ -3,13 +3,13 @@ package io.timecoin.node.step;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A map that forgets the entry which came first when it has too many: what others send must not fill the memory. */
+/** A map that evicts its oldest entry when it is full, so that peers cannot exhaust the node's memory. */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1;
 
     private final int most;
 
-    /** @param most entries that are kept */
+    /** Creates a map that holds at most this many entries. */
     public BoundedMap(int most) {
         this.most = most;
     }

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What follows from the event in work so far, and its time for machines that look at one. The parts of a state machine
- * share it.
+ * Collects the effects of the event that a state machine is handling, and holds the event's time. The components of a
+ * state machine share one instance.
  *
- * @param <E> what the machine can want done
+ * @param <E> the effect type
  */
 public final class Step<E> {
     private final List<E> effects = new ArrayList<>();
@@ -20,17 +20,17 @@ public final class Step<E> {
         effects.clear();
     }
 
-    /** The time that the step began with. */
+    /** Returns the time at which the step began. */
     public Instant now() {
         return now.orElseThrow();
     }
 
-    /** To be done after all that was added before. */
+    /** Appends an effect, to be performed after all earlier ones. */
     public void add(E effect) {
         effects.add(effect);
     }
 
-    /** Hands over what has gathered, in order. */
+    /** Removes and returns the collected effects, in order. */
     public List<E> end() {
         List<E> gathered = List.copyOf(effects);
         effects.clear();

@@ -1,4 +1,4 @@
-/** What the state machines of the node have in common. */
+/** Utilities shared by the node's state machines. */
 @NullMarked
 package io.timecoin.node.step;
 

@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The one yes that a masternode has to give, itself included. Two who stop at the same time would each need one of more
- * than half of the masternodes, so somebody would have given it to both.
+ * Grants one shutdown request at a time, including this node's own. A shutdown needs grants from more than half of the
+ * voters, so two concurrent shutdowns would need some voter to grant both.
  */
 final class Consent {
     private record Yes(PublicKey holder, long question) {}
@@ -17,12 +17,12 @@ final class Consent {
     private Optional<Yes> given = Optional.empty();
     private boolean remembersAll;
 
-    /** All that an earlier start of this process may have agreed to is over. */
+    /** Allows grants, because any grant from before this process started has expired. */
     void forgetEarlierStart() {
         remembersAll = true;
     }
 
-    /** Gives the yes to this question, unless somebody else has it. */
+    /** Grants the request, unless another masternode holds the grant or one from before a restart may be valid. */
     boolean give(PublicKey holder, long question) {
         if (!remembersAll || given.filter(yes -> !yes.holder().equals(holder)).isPresent()) {
             return false;
@@ -31,28 +31,28 @@ final class Consent {
         return true;
     }
 
-    /** Whoever had the yes stays for now. */
+    /** Releases the grant of a withdrawn request. */
     void takeBack(PublicKey holder, long question) {
         given = given.filter(yes -> !yes.equals(new Yes(holder, question)));
     }
 
-    /** The time of the yes is over. */
+    /** Expires the grant. */
     void end() {
         given = Optional.empty();
     }
 
-    /** Who stops needs no yes any more, and is to be missing in the counts of others. */
+    /** Releases the grant of a masternode that is stopping, and lists it as gone so that others do not count on it. */
     void saidGoodbye(PublicKey member) {
         given = given.filter(yes -> !yes.holder().equals(member));
         gone.add(member);
     }
 
-    /** Nobody can have counted on it for so long. */
+    /** Stops listing a masternode as gone, because no open request can still count on it. */
     void goodbyeKnown(PublicKey member) {
         gone.remove(member);
     }
 
-    /** Who has said goodbye a moment ago. */
+    /** Returns the masternodes that have recently announced their shutdown. */
     SortedSet<PublicKey> gone() {
         return Collections.unmodifiableSortedSet(gone);
     }

@@ -6,9 +6,9 @@ import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The answers to one question whether this node may stop. */
+/** Tallies the answers to one shutdown request of this node. */
 final class Question {
-    /** What the answers so far come to. */
+    /** The result of the answers so far. */
     enum Outcome {
         GRANTED,
         OPEN,
@@ -24,17 +24,17 @@ final class Question {
     private int agreed;
 
     /**
-     * A question that was just asked.
+     * Creates the tally of a request that was just sent.
      *
-     * @param needed how many must stay
-     * @param ownYes whether this node's own yes is free for it
+     * @param needed how many voters must stay up
+     * @param ownYes whether this node has granted its own request
      */
     Question(long number, int needed, Surroundings around, boolean ownYes) {
         this.number = number;
         this.needed = needed;
         this.open = new TreeSet<>(around.asked());
         open.addAll(around.unaware());
-        // An earlier release never asks, so it needs no yes and has none.
+        // An earlier release never requests a grant and never gives one.
         this.voters = around.members().size() - around.unaware().size();
         this.agreed = ownYes ? 1 : 0;
     }
@@ -53,7 +53,7 @@ final class Question {
         }
     }
 
-    /** Neither an answer that is still open nor one that has come counts on these any more. */
+    /** Stops counting on these masternodes, whether they have answered or not. */
     void addGone(Collection<PublicKey> members) {
         gone.addAll(members);
         open.removeAll(members);
@@ -73,12 +73,12 @@ final class Question {
         return 2 * yes > voters;
     }
 
-    /** Who has not answered yet is not there. */
+    /** Treats the masternodes that have not answered as down. */
     void end() {
         open.clear();
     }
 
-    /** How many masternodes the chain lacks to spare this one; who has not answered yet may be there. */
+    /** Returns how many more voters must be up for this one to stop. Those yet to answer are assumed to be up. */
     int lacking() {
         return Math.max(0, needed - staying.size() - open.size());
     }

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-/** What {@link Stopping} asks to be done, in this order. */
+/** An effect that {@link Stopping} asks its caller to perform, in order. */
 public sealed interface StopEffect {
-    /** Send the message to each of these masternodes. */
+    /** Sends the message to each of these masternodes. */
     record Send(List<PublicKey> to, StopMessage message) implements StopEffect {
         Send(Collection<PublicKey> to, StopMessage message) {
             this(List.copyOf(to), message);
@@ -19,20 +19,20 @@ public sealed interface StopEffect {
         }
     }
 
-    /** Give {@link StopEvent.TimerFired} after this time; a timer that is armed again begins anew. */
+    /** Delivers {@link StopEvent.TimerFired} after this time. Arming a timer again restarts it. */
     record Arm(StopTimer timer, Duration after) implements StopEffect {}
 
     /**
-     * Tell people, once, that the node cannot stop yet.
+     * Reports, once, that the node cannot stop yet.
      *
-     * @param lacking how many masternodes must come back before; 0 where it waits for its turn
+     * @param lacking how many masternodes must come back first; 0 if the node only waits for its turn
      */
     record Wait(int lacking) implements StopEffect {}
 
-    /** Stop: nothing may be sent after what was sent before this. */
+    /** Stops the node. Nothing may be sent after the messages that precede this effect. */
     record Stop(StopReason reason) implements StopEffect {}
 
-    /** Ask masternodes that do not know the question how far their chains go, and give {@link StopEvent.Probed}. */
+    /** Requests the heights of voters that do not support shutdown requests, and delivers {@link StopEvent.Probed}. */
     record Probe(List<PublicKey> members) implements StopEffect {
         public Probe {
             members = List.copyOf(members);

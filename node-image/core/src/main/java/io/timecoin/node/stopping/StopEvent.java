@@ -4,22 +4,22 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.wire.StopMessage;
 import java.time.Duration;
 
-/** What {@link Stopping} is told. */
+/** An input to {@link Stopping}. */
 public sealed interface StopEvent {
-    /** The process has started; the first event, once. */
+    /** The process has started. This is the first event and occurs once. */
     record Started() implements StopEvent {}
 
     /**
-     * The node is to stop when the chain can spare it.
+     * Requests a shutdown as soon as the chain can tolerate losing this node.
      *
-     * @param grace after this time it stops in any case; with none at once, also where it was given some before
+     * @param grace the time after which the node stops regardless; zero stops it at once, even during an earlier grace
      */
     record Told(Duration grace) implements StopEvent {}
 
     /**
-     * A masternode asks, answers or says goodbye.
+     * A masternode has sent a shutdown request, answer, withdrawal or goodbye.
      *
-     * @param from has proven its key
+     * @param from the sender's authenticated key
      */
     record Received(PublicKey from, StopMessage message) implements StopEvent {}
 
@@ -29,6 +29,6 @@ public sealed interface StopEvent {
     /** A timer that was armed has fired. */
     record TimerFired(StopTimer timer) implements StopEvent {}
 
-    /** A masternode that does not know the question has told how far its chain goes. */
+    /** A voter that does not support shutdown requests has reported its height. */
     record Probed(PublicKey member, boolean keepsUp) implements StopEvent {}
 }

@@ -1,13 +1,13 @@
 package io.timecoin.node.stopping;
 
-/** Why a node that was told to stop does so at this moment. */
+/** The reason why a requested shutdown proceeds now. */
 public enum StopReason {
-    /** The others go on without it. */
+    /** The other voters can continue without the node. */
     SPARED,
-    /** No block depends on it: it is no masternode, does not take part, or sees no quorum that it could be missing in. */
+    /** No block depends on the node: it is not a voter, does not take part, or cannot preserve a quorum by waiting. */
     NOT_NEEDED,
-    /** It was given no more time. */
+    /** The grace period has expired. */
     OUT_OF_TIME,
-    /** Somebody wants it to stop whatever becomes of the chain. */
+    /** An immediate shutdown was requested, regardless of its effect on the chain. */
     NOW
 }

@@ -2,25 +2,25 @@ package io.timecoin.node.stopping;
 
 import io.timecoin.node.crypto.PublicKey;
 
-/** What the timers are for. */
+/** Identifies a timer of the coordinated shutdown. */
 public sealed interface StopTimer {
-    /** The node runs for so long that no yes of an earlier start counts any more. */
+    /** Any grant from before this process started has expired. */
     record YesForgotten() implements StopTimer {}
 
-    /** The yes that the node gave is over. */
+    /** The current grant expires. */
     record YesEnds() implements StopTimer {}
 
-    /** Who said goodbye then is in nobody's count any more. */
+    /** No open request can still count on the masternode that said goodbye. */
     record GoodbyeKnown(PublicKey member) implements StopTimer {}
 
-    /** Answers that come later do not count. */
+    /** The request times out; later answers are ignored. */
     record QuestionEnds() implements StopTimer {}
 
     record AskAgain() implements StopTimer {}
 
-    /** It has waited for so long that a masternode of few may go between two blocks. */
+    /** The node has waited so long that it may stop between two blocks, even if that suspends the quorum. */
     record PatienceEnds() implements StopTimer {}
 
-    /** The time that the node was given to stop is over. */
+    /** The grace period expires. */
     record GraceEnds() implements StopTimer {}
 }

@@ -20,31 +20,31 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Nobody's maintenance stops the chain: a masternode that is told to stop goes on signing until the others can spare it
- * (consensus.md, Stopping). It is a state machine without clock or I/O; every node has one, for it answers others too.
+ * Delays the shutdown of a masternode until the others can keep a quorum without it (consensus.md, Stopping). It is a
+ * state machine without a clock or I/O. Every node runs one, because it also answers the requests of others.
  */
 public final class Stopping {
-    /** Nobody stops on answers to an older question. */
+    /** The lifetime of a request. A node never stops on the answers to an older one. */
     static final Duration QUESTION = Duration.ofSeconds(2);
 
     /**
-     * So long a yes holds that is not given back: whoever dies with it holds up the others no longer. More than two
-     * questions take, so that no answer to somebody else, given before, is still in use when it ends.
+     * The lifetime of a grant that is not released, so that a crashed holder does not block others. It is longer than
+     * two requests, so that no earlier answer to another masternode is still in use when it expires.
      */
     static final Duration YES = Duration.ofSeconds(5);
 
-    /** Longer than a question: who has stopped may have told another before that it stays. */
+    /** How long a stopped node is listed as gone. Longer than a request, which it may have answered with "stays". */
     static final Duration GONE = Duration.ofSeconds(3);
 
-    /** Where nobody can be spared for so long, one may go between two blocks. */
+    /** After waiting this long for a quorum without it, a masternode may stop between two blocks. */
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** Time enough for a masternode to stop and start again before the next block. */
+    /** Enough time for a masternode to restart before the next block. */
     public static final Duration BETWEEN_BLOCKS = Duration.ofMinutes(1);
 
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
 
-    /** Pauses are spread over so much for each masternode that may ask, so that they do not meet again and again. */
+    /** The retry jitter per voter, so that concurrent requests do not collide repeatedly. */
     private static final Duration PAUSE_OF_EACH = Duration.ofMillis(150);
 
     private static final int PAUSE_STEPS = 1024;
@@ -59,12 +59,12 @@ public final class Stopping {
     private boolean impatient;
     private long asked;
 
-    /** @param own the node's key, which may be no masternode's */
+    /** Creates the coordinator for a node's key, which need not be a masternode's. */
     public Stopping(PublicKey own) {
         this.own = own;
     }
 
-    /** Takes one event at the given time and says what is to be done about it, in order. */
+    /** Handles one event at the given time and returns the effects to perform, in order. */
     public List<StopEffect> step(StopEvent event, Surroundings around, Instant now) {
         step.begin(now);
         if (!stopped) {
@@ -73,7 +73,7 @@ public final class Stopping {
         return step.end();
     }
 
-    /** Who waits to stop as far as this node knows, itself included. */
+    /** Returns the masternodes known to be waiting to shut down, including this one. */
     public Collection<WaitingMember> waiting() {
         return Stream.concat(ownWait.stream(), waiting.values().stream()).toList();
     }
@@ -138,7 +138,7 @@ public final class Stopping {
         decide(around);
     }
 
-    /** Without a quorum blocks come late, unless the masternode is back before the next one is due. */
+    /** Returns how many voters must stay: a quorum, or one less after a long wait if a restart fits between blocks. */
     private int needed(Surroundings around) {
         int quorum = around.members().quorum();
         boolean fitsBetween = around.untilNextBlock().compareTo(BETWEEN_BLOCKS) >= 0;
@@ -169,7 +169,7 @@ public final class Stopping {
         }
     }
 
-    /** Another one for each masternode and question. */
+    /** Returns a retry delay that differs for each masternode and request. */
     private Duration pause(long number, int members) {
         Bytes seed = Sha256.hash(own.bytes(), LittleEndian.u64(number)).bytes();
         long part = Long.remainderUnsigned(LittleEndian.readU64(seed, 0), PAUSE_STEPS);

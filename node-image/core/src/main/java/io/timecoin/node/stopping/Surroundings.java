@@ -8,14 +8,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a node sees around it at the moment.
+ * A snapshot of this node's state and its connected voters, on which shutdown decisions are based.
  *
- * @param members who decide the next height
- * @param takesPart whether this node signs blocks and has caught up
- * @param isNeeded whether blocks come with this node's help, or did until a moment ago
- * @param asked the other masternodes that it is connected with and that know the question
- * @param unaware those of an earlier release, which do not know it
- * @param untilNextBlock until the slot of the next height opens; negative after that
+ * @param members the voters of the next height
+ * @param takesPart whether this node is signing blocks and has caught up
+ * @param isNeeded whether this node is helping to commit blocks, or was until a moment ago
+ * @param asked the other connected voters that support shutdown requests
+ * @param unaware the connected voters of an earlier release, which do not
+ * @param untilNextBlock the time until the next slot opens; negative after that
  */
 public record Surroundings(
         MemberSet members,
@@ -29,7 +29,7 @@ public record Surroundings(
         unaware = Collections.unmodifiableSortedSet(new TreeSet<>(unaware));
     }
 
-    /** Whether the chain goes on with one masternode less, when all others are there. */
+    /** Whether the chain tolerates losing one voter when all others are up. */
     boolean canSpareAnybody() {
         return members.size() > members.quorum();
     }

@@ -1,4 +1,4 @@
-/** Who may stop without stopping the chain: a masternode that is told to stop asks the others (consensus.md, Stopping). */
+/** Coordinated shutdown: a masternode asks the others before it stops, to keep a quorum (consensus.md, Stopping). */
 @NullMarked
 package io.timecoin.node.stopping;
 
