@@ -1,7 +1,7 @@
 /**
  * Simulates whole nodes under a virtual clock, network and disk (node-image/FAULTS.md).
  *
- * <p>A {@link io.timecoin.tools.simulation.Scenario} is a script of faults and progress expectations for a simulated
+ * <p>A {@code Scenario} is a script of faults and progress expectations for a simulated
  * network. A seed decides every random choice, so equal seeds give identical runs. Invariants are checked on every
  * effect of every node. {@link io.timecoin.tools.simulation.Simulate} runs scenarios from the command line. Signatures
  * are keyed hashes; everything else is the real node.
