@@ -67,7 +67,7 @@ public final class FinalityWatch implements AutoCloseable {
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a watch does not fail", e);
+            throw new IllegalStateException("the finality watch failed unexpectedly", e);
         }
     }
 

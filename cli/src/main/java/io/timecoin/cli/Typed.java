@@ -47,7 +47,7 @@ public final class Typed {
         String id = token(text);
         if (!TRANSACTION.matcher(id).matches()) {
             throw CommandException.badInput(
-                    "\"" + text + "\" is not the id of a transaction: 64 hex digits");
+                    "\"" + text + "\" is not a transaction ID: expected 64 hex digits");
         }
         return Hash.fromHex(id);
     }
@@ -91,7 +91,7 @@ public final class Typed {
             String decimal = comma.replaceFirst("$1.$2");
             if (grouped.matches()) {
                 throw new IllegalArgumentException(
-                        "\"%s\" can be %s or %s TIME; write the one that is meant"
+                        "\"%s\" can be %s or %s TIME; write the one you mean"
                                 .formatted(number, number.replace(",", ""), decimal));
             }
             return decimal;

@@ -62,7 +62,7 @@ public final class TimeCli {
             case IOException disk -> String.valueOf(disk.getMessage());
             case InterruptedException _ -> "interrupted";
             default ->
-                    "this is a fault of time-cli, please report it: %s at %s"
+                    "this is a bug in time-cli, please report it: %s at %s"
                             .formatted(failure, failure.getStackTrace()[0]);
         };
     }

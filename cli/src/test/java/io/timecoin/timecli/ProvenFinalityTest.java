@@ -100,7 +100,7 @@ class ProvenFinalityTest {
 
         assertThat(run()).isZero();
 
-        assertThat(text()).contains("final: certificate 3/4 holds against genesis");
+        assertThat(text()).contains("final: certificate 3/4 is valid for genesis");
     }
 
     @Test
@@ -109,7 +109,7 @@ class ProvenFinalityTest {
 
         assertThat(run()).isEqualTo(1);
 
-        assertThat(text()).contains("is no masternode of the set 1");
+        assertThat(text()).contains("is not a voter of set 1");
     }
 
     @Test

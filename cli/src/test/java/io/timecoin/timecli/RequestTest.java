@@ -52,7 +52,7 @@ class RequestTest {
         assertThat(shell.out()).contains("\"link\" : \"" + link + "\"", "\"amount\" : null");
 
         assertThat(shell.run("send", link, "--dry-run")).isEqualTo(2);
-        assertThat(shell.err()).contains("say how much");
+        assertThat(shell.err()).contains("give an amount to send");
 
         assertThat(shell.run("send", link, "3", "--dry-run")).isZero();
     }

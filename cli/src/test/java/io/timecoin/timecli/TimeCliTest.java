@@ -101,7 +101,7 @@ class TimeCliTest extends WithStubNode {
 
         assertThat(run("get-block-count")).isEqualTo(3);
 
-        assertThat(err()).contains("no answer of the node at " + node.url(), "does it run");
+        assertThat(err()).contains("no response from the node at " + node.url(), "is it running");
     }
 
     @Test
@@ -110,7 +110,7 @@ class TimeCliTest extends WithStubNode {
 
         assertThat(run("get-block-count")).isEqualTo(3);
 
-        assertThat(err()).contains("wants its cookie or token", "rpc.cookie");
+        assertThat(err()).contains("requires its cookie or token", "rpc.cookie");
     }
 
     @Test
@@ -171,7 +171,7 @@ class TimeCliTest extends WithStubNode {
         assertThat(run("finality", "ab".repeat(32), "--genesis", file("other.json"))).isEqualTo(2);
 
         assertThat(err())
-                .contains("other.json is no genesis", "get-genesis")
+                .contains("other.json is not a genesis", "get-genesis")
                 .doesNotContain("\tat ");
     }
 }

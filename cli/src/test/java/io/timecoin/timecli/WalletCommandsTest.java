@@ -49,7 +49,7 @@ class WalletCommandsTest extends WithStubNode {
 
         assertThat(wallet("create", "--genesis", file("genesis.json"))).isZero();
         String first = out().strip();
-        assertThat(err()).contains("These words bring all coins");
+        assertThat(err()).contains("This recovery phrase restores all");
         assertThat(wallet("new-address")).isZero();
         assertThat(wallet("addresses")).isZero();
 
@@ -172,7 +172,7 @@ class WalletCommandsTest extends WithStubNode {
                 .isZero();
 
         assertThat(out()).contains(spend(1).txid().toHex());
-        assertThat(err()).contains("what is final by now may be among it");
+        assertThat(err()).contains("the list may include payments that are already final");
     }
 
     private static PendingSpend spend(int vout) {

@@ -83,7 +83,7 @@ abstract class RolloutScenarios {
                 "a masternode with the new version",
                 () -> nodes.stream().anyMatch(node -> node.version().equals("1.2.1")));
         assertThat(upgrade.terminate().output())
-                .contains("it goes on in the background", "timenet status --watch -n testnet");
+                .contains("it continues in the background", "timenet status --watch -n testnet");
         timenet.killSupervisor();
         assertThat(nodes).anySatisfy(node -> assertThat(node.version()).isEqualTo("1.2.0"));
     }

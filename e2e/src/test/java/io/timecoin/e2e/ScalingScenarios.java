@@ -31,16 +31,16 @@ abstract class ScalingScenarios {
         CommandResult grown = timenet.run("up", replicas(2).toString()).succeeded();
 
         assertThat(grown.output())
-                .contains("MasternodeJoined: bronze-1 is a masternode")
-                .contains("MasternodeJoined: free-1 is a masternode");
+                .contains("MasternodeJoined: bronze-1 is registered")
+                .contains("MasternodeJoined: free-1 is registered");
         assertThat(chain().members()).isEqualTo(6);
         assertThat(chain().quorum()).isEqualTo(4);
 
         CommandResult shrunk = timenet.run("up", replicas(1).toString()).succeeded();
 
         assertThat(shrunk.output())
-                .contains("MasternodeLeft: free-1 is no masternode any more")
-                .contains("MasternodeLeft: bronze-1 is no masternode any more");
+                .contains("MasternodeLeft: free-1 is deregistered")
+                .contains("MasternodeLeft: bronze-1 is deregistered");
         assertThat(chain().members()).isEqualTo(4);
         assertThat(chain().quorum()).isEqualTo(3);
         assertThat(timenet.run("status").output()).doesNotContain("free-1", "bronze-1");

@@ -133,7 +133,7 @@ public final class Account {
                                         order.id().orElse(""),
                                         part.txid(),
                                         node.isPruned()
-                                                ? "it has pruned old blocks, so ask a node that keeps all"
+                                                ? "it has pruned old blocks, so ask a node that keeps all blocks"
                                                 : "the node is behind, or a rewind has dropped the payment"));
             }
         }

@@ -30,7 +30,7 @@ public record AddressBook(Map<Address, String> labels, List<Address> watched) {
         watched = List.copyOf(watched);
         if (!labels.values().stream().allMatch(label -> LABEL.matcher(label).matches())) {
             throw new IllegalArgumentException(
-                    "a label is one line of 1 to " + MAX_LABEL + " characters");
+                    "a label must be one line of 1 to " + MAX_LABEL + " characters");
         }
         if (watched.size() > Wallet.MAX_ADDRESSES) {
             throw new IllegalArgumentException(

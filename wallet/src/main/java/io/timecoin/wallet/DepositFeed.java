@@ -95,7 +95,7 @@ public record DepositFeed(ChainHistory chain) {
                     height < cursor.height()
                             ? "the cursor is at block %d, and this node at %d: it is behind, or the chain was rewound. Try again later"
                                     .formatted(cursor.height(), height)
-                            : "this node does not tell the hash of the cursor's block %d: ask one that keeps all blocks and serves getblockhash"
+                            : "this node does not return the hash of the cursor's block %d: ask one that keeps all blocks and serves getblockhash"
                                     .formatted(cursor.height()));
         }
         if (!found.equals(cursor.block())) {

@@ -78,7 +78,7 @@ public record Holdings(List<Entry> entries) {
                             coin,
                             State.FROZEN,
                             txid,
-                            "%s has had no quorum since %s: a rival spends the same coins, or too few masternodes are running"
+                            "%s has had no quorum since %s: a conflicting transaction spends the same coins, or too few masternodes are running"
                                     .formatted(txid, since))
                     : pending(coin, txid);
         }

@@ -54,7 +54,7 @@ public record LegacyWallet(
             throw new WalletException(
                     Reason.DAMAGED,
                     "the secret, the public key and the address of this time-wallet.dat do not"
-                            + " belong together");
+                            + " match");
         }
         return new LegacyWallet(type, seed, address, createdAt, label);
     }

@@ -75,7 +75,7 @@ public record Mnemonic(Bytes entropy) {
         if (words.size() < 12 || words.size() > MAX_WORDS || words.size() % 3 != 0) {
             throw new WalletException(
                     Reason.BAD_INPUT,
-                    "a mnemonic has 12, 15, 18, 21 or 24 words, not " + words.size());
+                    "a recovery phrase has 12, 15, 18, 21 or 24 words, not " + words.size());
         }
         StringBuilder bits = new StringBuilder();
         for (int i = 0; i < words.size(); i++) {
@@ -92,7 +92,7 @@ public record Mnemonic(Bytes entropy) {
         if (!mnemonic.bits().contentEquals(bits)) {
             throw new WalletException(
                     Reason.BAD_INPUT,
-                    "the checksum of the words does not fit: one of them is wrong, or their order");
+                    "the checksum of the recovery phrase does not match: a word is wrong or out of order");
         }
         return mnemonic;
     }

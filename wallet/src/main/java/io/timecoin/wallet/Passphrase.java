@@ -28,7 +28,7 @@ final class Passphrase {
         if (text.indexOf(LOST) >= 0 || !Bytes.utf8(text).toUtf8().equals(text)) {
             throw new WalletException(
                     Reason.BAD_INPUT,
-                    "the passphrase has letters that cannot be read in this locale: set"
+                    "the passphrase has characters that cannot be read in this locale: set"
                             + " LC_ALL=C.UTF-8, or give the passphrase in a file");
         }
         String bare = text.replaceFirst("^" + BYTE_ORDER_MARK, "").replaceFirst("[\\r\\n]+$", "");

@@ -41,10 +41,10 @@ final class WalletCipher {
 
         Cost {
             if (memoryKib < 8 || memoryKib > MAX_MEMORY_KIB) {
-                throw new IllegalArgumentException("no usable memory cost: " + memoryKib + " KiB");
+                throw new IllegalArgumentException("invalid memory cost: " + memoryKib + " KiB");
             }
             if (iterations < 1 || iterations > MAX_ITERATIONS) {
-                throw new IllegalArgumentException("no usable number of passes: " + iterations);
+                throw new IllegalArgumentException("invalid number of passes: " + iterations);
             }
         }
     }

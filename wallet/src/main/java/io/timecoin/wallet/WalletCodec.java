@@ -60,7 +60,7 @@ final class WalletCodec {
         }
         return new Wallet(
                 NetworkType.ofWireName(root.path("network").asText())
-                        .orElseThrow(() -> new IllegalArgumentException("no known network")),
+                        .orElseThrow(() -> new IllegalArgumentException("unknown network")),
                 Hash.fromHex(root.path("chainId").asText()),
                 new Mnemonic(Bytes.fromHex(root.path("entropy").asText())),
                 root.path("derived").asInt(),

@@ -74,7 +74,7 @@ public final class WalletFile implements AutoCloseable {
             if (json.path("format").asInt() != FORMAT
                     || !json.path("cipher").asText().equals(CIPHER)
                     || !json.at("/kdf/name").asText().equals(KDF)) {
-                throw new IllegalArgumentException("its format is not one that this version knows");
+                throw new IllegalArgumentException("this version does not support its format");
             }
             return new Header(
                     new WalletCipher.Cost(
@@ -176,7 +176,7 @@ public final class WalletFile implements AutoCloseable {
         if (!Files.exists(file)) {
             throw new WalletException(
                     Reason.FILE,
-                    "there is no wallet " + file + "; time-cli wallet create makes one");
+                    "there is no wallet " + file + "; create one with time-cli wallet create");
         }
         Bytes secret = Passphrase.encode(passphrase);
         FileChannel lock = lock(file);
@@ -202,7 +202,7 @@ public final class WalletFile implements AutoCloseable {
                 if (!certain.getAsBoolean()) {
                     throw new WalletException(
                             Reason.WRONG_PASSPHRASE,
-                            "the two passphrases differ; nothing was touched");
+                            "the two passphrases differ; nothing was changed");
                 }
                 return encrypt(
                         file,
@@ -217,7 +217,7 @@ public final class WalletFile implements AutoCloseable {
                 Reason.WRONG_PASSPHRASE,
                 "the passphrase is wrong, or "
                         + file
-                        + " was changed by something else; nothing was touched");
+                        + " was changed by something else; nothing was changed");
     }
 
     /** Returns empty if the secret is wrong. */
@@ -309,7 +309,7 @@ public final class WalletFile implements AutoCloseable {
             return JSON.readTree(Files.readString(file, StandardCharsets.UTF_8));
         } catch (JacksonException | CharacterCodingException e) {
             throw new WalletException(
-                    Reason.DAMAGED, file + " is no wallet: it is not JSON text", e);
+                    Reason.DAMAGED, file + " is not a wallet: it is not JSON text", e);
         }
     }
 
@@ -333,7 +333,7 @@ public final class WalletFile implements AutoCloseable {
         if (!taken) {
             channel.close();
             throw new WalletException(
-                    Reason.IN_USE, "another program has " + file + " open: wait for it, or end it");
+                    Reason.IN_USE, "another program has " + file + " open: wait for it to finish, or stop it");
         }
         return channel;
     }

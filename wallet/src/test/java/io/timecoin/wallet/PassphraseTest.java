@@ -86,7 +86,7 @@ class PassphraseTest {
         byte[] before = Files.readAllBytes(file);
 
         assertThatThrownBy(() -> WalletFile.open(file, OTHER_LETTERS.toCharArray(), () -> false))
-                .hasMessageContaining("nothing was touched");
+                .hasMessageContaining("nothing was changed");
 
         assertThat(Files.readAllBytes(file)).isEqualTo(before);
         open(PASSPHRASE).close();

@@ -44,7 +44,7 @@ public record Directories(Path stateHome, Path dataHome) {
         withoutHome.remove(HOME);
         if (!found.areUsed() && of(withoutHome, account).areUsed()) {
             notices.accept(
-                    "HOME is %s, where no networks and no wallet are; HOME=%s has some"
+                    "HOME is %s, which has no networks or wallet; found some under HOME=%s"
                             .formatted(environment.get(HOME), account));
         }
         return found;

@@ -16,7 +16,7 @@ public record Networks(Path root) {
             throw CommandException.badInput(
                     "\""
                             + name
-                            + "\" cannot be the name of a network: at most 40 of a-z, 0-9 and -,"
+                            + "\" is not a valid network name: at most 40 of a-z, 0-9 and -,"
                             + " beginning and ending with a letter or digit");
         }
         return new NetworkFolder(root.resolve(name));

@@ -106,7 +106,7 @@ public final class FinalityCommand implements Callable<Integer> {
                     .print(
                             fault.map(reason -> "not proven: " + reason)
                                     .orElse(
-                                            "final: certificate %d/%d holds against genesis %s"
+                                            "final: certificate %d/%d is valid for genesis %s"
                                                     .formatted(
                                                             approvals, members, network.hash())));
         } else {
@@ -130,7 +130,7 @@ public final class FinalityCommand implements Callable<Integer> {
         return proof.txid().equals(txid)
                 ? new FinalityVerifier(chainId, proof.set(), masternodes, new Ed25519())
                         .faultOf(proof)
-                : Optional.of("it is of another transaction, " + proof.txid());
+                : Optional.of("the certificate is for another transaction, " + proof.txid());
     }
 
     private MemberSet masternodes(Genesis network, long set)

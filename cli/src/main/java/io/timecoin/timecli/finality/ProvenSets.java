@@ -63,7 +63,7 @@ public final class ProvenSets {
         }
         return proof.members()
                 .setOf(number)
-                .orElseThrow(() -> unproven("the blocks lead past the set " + number));
+                .orElseThrow(() -> unproven("the blocks skip set " + number));
     }
 
     /** Returns a key's registration as of the newest block, even if it has not taken effect yet. */

@@ -113,7 +113,7 @@ public final class NodeOptions {
             throw CommandException.notFound(
                     "there is no cookie "
                             + file
-                            + ": does the node run? It writes rpc.cookie into its data folder");
+                            + ": is the node running? It writes rpc.cookie into its data folder");
         } catch (IOException e) {
             throw CommandException.failed("the cookie " + file + " cannot be read");
         }

@@ -24,9 +24,9 @@ public final class SavedResult {
         } catch (IllegalArgumentException e) {
             throw CommandException.badInput(
                     file
-                            + " is no genesis: "
+                            + " is not a genesis: "
                             + e.getMessage()
-                            + "; time-cli get-genesis -o json shows the one of a network");
+                            + "; time-cli get-genesis -o json prints a network's genesis");
         }
     }
 

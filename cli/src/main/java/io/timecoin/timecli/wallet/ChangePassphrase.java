@@ -26,7 +26,7 @@ final class ChangePassphrase implements Callable<Integer> {
             names = "--new-passphrase-file",
             paramLabel = "FILE",
             description =
-                    "A file whose first line is the new passphrase. Default: it is asked for.")
+                    "A file whose first line is the new passphrase. Default: a prompt.")
     private Optional<Path> source = Optional.empty();
 
     ChangePassphrase(Machine machine) {
@@ -50,7 +50,7 @@ final class ChangePassphrase implements Callable<Integer> {
                 Arrays.fill(passphrase, '\0');
             }
         }
-        machine.terminal().say("the passphrase is changed");
+        machine.terminal().say("the passphrase was changed");
         return ExitCode.OK.number();
     }
 }

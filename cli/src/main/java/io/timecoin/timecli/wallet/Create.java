@@ -48,8 +48,8 @@ final class Create implements Callable<Integer> {
                 .close();
         machine.terminal()
                 .say(
-                        "These words bring all coins of the wallet back; keep them where only you"
-                                + " find them:");
+                        "This recovery phrase restores all of the wallet's coins; keep it where only you"
+                                + " can find it:");
         machine.terminal().say("");
         machine.terminal().say("    " + mnemonic.words());
         machine.terminal().say("");

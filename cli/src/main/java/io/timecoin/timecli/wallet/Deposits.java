@@ -38,7 +38,7 @@ final class Deposits implements Callable<Integer> {
             names = "--after",
             paramLabel = "CURSOR",
             description =
-                    "Only what follows this cursor; one that a rewind has dropped is refused. Default: from the first block.")
+                    "List only deposits after this cursor; a cursor that a rewind has dropped is rejected. Default: from the first block.")
     private String after = "";
 
     @Option(

@@ -57,7 +57,7 @@ final class Forget implements Callable<Integer> {
                         "the node does not have the coins of "
                                 + txid
                                 + ", so it may be paid, and a retry would pay twice. Settle it with time-cli wallet resend, on a node"
-                                + " that keeps all blocks; --force forgets it all the same");
+                                + " that keeps all blocks; --force forgets it anyway");
             }
             file.update(content -> content.withoutFailed(id));
         }

@@ -45,7 +45,7 @@ final class History implements Callable<Integer> {
             names = "--limit",
             paramLabel = "NUMBER",
             description =
-                    "How many rows at most. Default: "
+                    "The maximum number of rows. Default: "
                             + DEFAULT_ROWS
                             + ", and all of them for csv.")
     private Optional<Integer> limit = Optional.empty();

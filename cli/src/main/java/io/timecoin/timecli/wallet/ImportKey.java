@@ -58,9 +58,9 @@ final class ImportKey implements Callable<Integer> {
         if (legacy.network() != into.network()) {
             throw CommandException.badInput(
                     source
-                            + " holds a key of the "
+                            + " holds a key for "
                             + legacy.network().wireName()
-                            + ", and this wallet is of the "
+                            + ", but this wallet is for "
                             + into.network().wireName());
         }
         return legacy.seed();
@@ -72,7 +72,7 @@ final class ImportKey implements Callable<Integer> {
             return PrivateKeyText.parse(text);
         } catch (IllegalArgumentException e) {
             throw CommandException.badInput(
-                    source + " is no time-wallet.dat, and " + e.getMessage());
+                    source + " is not a time-wallet.dat, and " + e.getMessage());
         }
     }
 }

@@ -58,7 +58,7 @@ final class Join implements Callable<Integer> {
             names = "--reward",
             paramLabel = "ADDRESS",
             description =
-                    "Who receives its rewards. Default: as registered, or the address of its key.")
+                    "The address that receives its rewards. Default: as registered, or the address of its key.")
     private Optional<String> reward = Optional.empty();
 
     Join(Machine machine) {

@@ -119,7 +119,7 @@ final class MembershipRequest {
                             outcome,
                             funding.fee(),
                             Duration.between(start, machine.clock().instant()))
-                    .print(online, output, amounts, "; it counts after the block that carries it");
+                    .print(online, output, amounts, "; it takes effect after the block that includes it");
         }
     }
 

@@ -30,13 +30,13 @@ final class NewAddress implements Callable<Integer> {
     @Option(
             names = "--count",
             paramLabel = "NUMBER",
-            description = "How many. Default: ${DEFAULT-VALUE}.")
+            description = "The number of addresses. Default: ${DEFAULT-VALUE}.")
     private int count = 1;
 
     @Option(
             names = "--beyond-gap",
             description =
-                    "Also after "
+                    "Allow more than "
                             + AddressScan.GAP
                             + " unused addresses in a row; a restore then needs a wider --gap.")
     private boolean beyondGap;

@@ -34,7 +34,7 @@ record PaymentRequest(Address to, Optional<Long> amount) {
                 .findFirst()
                 .ifPresent(parameter -> {
                     throw CommandException.badInput(
-                            "this request needs what time-cli does not know: " + parameter);
+                            "this request has an unsupported required parameter: " + parameter);
                 });
         List<String> amounts =
                 parameters.stream()
@@ -52,7 +52,7 @@ record PaymentRequest(Address to, Optional<Long> amount) {
         try {
             return Amounts.units(decimal);
         } catch (IllegalArgumentException e) {
-            throw CommandException.badInput("this request names no amount: " + e.getMessage());
+            throw CommandException.badInput("this request has an invalid amount: " + e.getMessage());
         }
     }
 

@@ -74,7 +74,7 @@ final class Pending implements Callable<Integer> {
             online.sync().await(Duration.ZERO);
             online.settle();
         } catch (RpcException | NodeException | CommandException e) {
-            machine.terminal().say("what is final by now may be among it: " + e.getMessage());
+            machine.terminal().say("the list may include payments that are already final: " + e.getMessage());
         }
     }
 }

@@ -58,7 +58,7 @@ final class Restore implements Callable<Integer> {
     private String words() throws IOException {
         boolean typed = machine.terminal().interactive();
         if (typed) {
-            machine.terminal().say("Type or paste the words of the wallet, then an empty line:");
+            machine.terminal().say("Type or paste the recovery phrase, then an empty line:");
         }
         return words(
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),

@@ -51,7 +51,7 @@ public final class Send implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "ADDRESS",
-            description = "Who is paid: an address, or a link from time-cli request.")
+            description = "The recipient: an address, or a link from time-cli request.")
     private String receiver = "";
 
     @Parameters(
@@ -154,7 +154,7 @@ public final class Send implements Callable<Integer> {
                     request.amount()
                             .orElseThrow(() ->
                                     CommandException.badInput(
-                                            "say how much to send: TIME, such as 12.5, or all")));
+                                            "give an amount to send: TIME, such as 12.5, or all")));
         }
         Optional<Long> given =
                 isEverything(amount) ? Optional.empty() : Optional.of(Typed.amount(amount));

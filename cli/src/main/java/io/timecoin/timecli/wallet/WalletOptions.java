@@ -58,7 +58,7 @@ public final class WalletOptions {
                         .say(
                                 file(machine)
                                         + " was encrypted under this passphrase in another encoding;"
-                                        + " it is encrypted anew, and opens by it everywhere");
+                                        + " it has been re-encrypted, and now opens in any locale");
             }
             return opened;
         } finally {
@@ -92,7 +92,7 @@ public final class WalletOptions {
 
     static char[] askTwice() {
         char[] once = ask("New passphrase: ");
-        char[] again = ask("Once more: ");
+        char[] again = ask("Repeat the passphrase: ");
         if (!Arrays.equals(once, again)) {
             throw CommandException.badInput("the two passphrases differ; nothing was changed");
         }

@@ -77,13 +77,13 @@ final class Faucet implements Callable<Integer> {
         try {
             return treasury.prepare(List.of(to), units);
         } catch (WalletException e) {
-            throw CommandException.failed("the faucet is dry: " + e.getMessage());
+            throw CommandException.failed("the faucet has insufficient funds: " + e.getMessage());
         }
     }
 
     private int tell(Optional<FinalityWatch.Outcome> outcome) {
         if (outcome.isEmpty()) {
-            machine.terminal().say("sent, and not final after " + PATIENCE.toSeconds() + " s");
+            machine.terminal().say("sent, but not final after " + PATIENCE.toSeconds() + " s");
             return ExitCode.TIMED_OUT.number();
         }
         machine.terminal().say(outcome.get().sentence());

@@ -136,10 +136,10 @@ final class ImageBuildCommand implements Callable<Integer> {
                 .findFirst()
                 .ifPresent(name -> {
                     throw CommandException.badInput(
-                            "\"" + name + "\" is no variable: A-Z, 0-9 and _ after a letter");
+                            "\"" + name + "\" is not a valid variable name: use a letter, then A-Z, 0-9 and _");
                 });
         if (output.isPresent() && names.size() != 1) {
-            throw CommandException.badInput("--output takes one image: name it");
+            throw CommandException.badInput("--output requires exactly one IMAGE");
         }
     }
 
@@ -202,7 +202,7 @@ final class ImageBuildCommand implements Callable<Integer> {
         if (!users.isEmpty()) {
             throw CommandException.failed(
                     name
-                            + " runs as "
+                            + " is in use by "
                             + String.join(", ", users)
                             + "; build another tag, or take the network down first");
         }

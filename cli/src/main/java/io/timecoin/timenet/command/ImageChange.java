@@ -35,7 +35,7 @@ record ImageChange(Machine machine, PlacedNetwork network) {
                                 + StatusLines.height(before)
                                 + "  "
                                 + wanted.getSpec().image()
-                                + " is wanted");
+                                + " requested");
         return new NetworkWait(machine, network, Goal.image(wanted.getSpec().image()), told)
                 .await(limit, ending -> ending.printChange(before));
     }

@@ -102,7 +102,7 @@ final class JoinNetwork implements Callable<Integer> {
         Path path = file.orElseGet(() -> Path.of(name + ".yaml"));
         if (Files.exists(path)) {
             throw CommandException.badInput(
-                    "%s exists already: change it, such as its replicas, and timenet up %s does what it says"
+                    "%s exists already: edit it, then apply it with timenet up %s"
                             .formatted(path, path));
         }
         if (masternodes < 0) {
@@ -137,7 +137,7 @@ final class JoinNetwork implements Callable<Integer> {
 
     private String text(JoinLine chain) {
         return """
-        # A network that joins a chain of others. Change it, and `timenet up` with this file does what it says.
+        # A network that joins an existing chain. After editing this file, apply it with `timenet up FILE`.
         apiVersion: time-coin.io/v1alpha1
         kind: TimeNetwork
         metadata:

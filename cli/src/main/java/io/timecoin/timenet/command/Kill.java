@@ -27,7 +27,7 @@ final class Kill implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!NodeProcesses.kill(network.node(machine, node))) {
-            throw CommandException.notFound(node + " does not run");
+            throw CommandException.notFound(node + " is not running");
         }
         machine.terminal().print(node + " was killed; the supervisor starts it again");
         return ExitCode.OK.number();

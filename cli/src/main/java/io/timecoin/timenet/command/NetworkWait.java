@@ -67,10 +67,10 @@ record NetworkWait(Machine machine, PlacedNetwork network, Goal goal, Set<String
                         .map(StableRevision::image)
                         .filter(stable -> !stable.equals(image))
                         .map(stable ->
-                                ", rollout.paused in its file holds it, timenet rollback%s goes back to %s"
+                                ", rollout.paused in its manifest pauses it, timenet rollback%s goes back to %s"
                                         .formatted(arguments, stable))
                         .orElse("");
-        return "it goes on in the background: timenet status --watch%s shows it%s, timenet down%s ends the network"
+        return "it continues in the background: timenet status --watch%s shows it%s, timenet down%s ends the network"
                 .formatted(arguments, back, arguments);
     }
 

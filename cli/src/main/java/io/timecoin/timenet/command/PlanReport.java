@@ -133,31 +133,31 @@ public record PlanReport(
             return lines;
         }
         if (!changes) {
-            return List.of("network " + network + " is as it is wanted: nothing to do");
+            return List.of("network " + network + " is up to date: nothing to do");
         }
         List<String> lines = new ArrayList<>();
         lines.add("network " + network + (isNew ? " is new and runs " + image : " would change"));
         fields.forEach(field -> add(lines, "change", field));
-        names(lines, "make", made);
+        names(lines, "create", made);
         names(lines, "start", started);
         names(lines, "restart", restarted);
         names(lines, "remove", removed);
-        names(lines, "sleep", stopped);
+        names(lines, "hibernate", stopped);
         waves.forEach(wave -> add(lines, "wave " + wave.wave(), words(wave)));
         scaling.forEach(step -> add(lines, "then", words(step)));
         if (!duration.isEmpty()) {
             add(
                     lines,
                     "takes",
-                    "about %s, by %s"
+                    "about %s, based on %s"
                             .formatted(
                                     duration,
                                     durationFrom.equals("Gates")
-                                            ? "the waits of the gates"
+                                            ? "the gates' wait times"
                                             : "the last rollout"));
         }
         held.forEach(what -> add(lines, "held", what));
-        permanent.forEach(what -> add(lines, "for good", what));
+        permanent.forEach(what -> add(lines, "permanent", what));
         return lines;
     }
 
@@ -175,7 +175,7 @@ public record PlanReport(
         String names = String.join(", ", wave.masternodes());
         return strategy.equals(ResourceText.of(RolloutStrategy.ALL_AT_ONCE))
                 ? names + "; no blocks meanwhile"
-                : "%s; the quorum can spare %d".formatted(names, wave.spare());
+                : "%s; fault tolerance %d".formatted(names, wave.spare());
     }
 
     private static String words(Step step) {
@@ -185,7 +185,7 @@ public record PlanReport(
                         : step.step().equals(ResourceText.of(ScalingStep.LEAVING))
                                 ? "leaves"
                                 : "is removed";
-        return "%s %s; %d masternodes, the quorum can spare %d"
+        return "%s %s; %d masternodes, fault tolerance %d"
                 .formatted(step.masternode(), what, step.members(), step.spare());
     }
 }

@@ -99,7 +99,7 @@ final class ShowConsole implements Callable<Integer> {
             awaitInterrupt();
         } catch (IOException | IllegalArgumentException e) {
             throw CommandException.badInput(
-                    "port %d cannot be had: %s; choose another one"
+                    "port %d is unavailable: %s; choose another one"
                             .formatted(chosen, e.getMessage()));
         }
     }

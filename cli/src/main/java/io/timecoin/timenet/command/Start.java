@@ -24,7 +24,7 @@ final class Start implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean answers = new LocalNetwork(machine, network.existing(machine)).start(node);
-        machine.terminal().print(node + (answers ? " runs" : " has started; it answers later"));
+        machine.terminal().print(node + (answers ? " runs" : " has started, but is not responding yet"));
         return ExitCode.OK.number();
     }
 }

@@ -30,7 +30,7 @@ final class Stop implements Callable<Integer> {
         NodeFolder folder = network.node(machine, node);
         folder.setStopped(true);
         if (!NodeProcesses.end(folder, machine.clock().instant())) {
-            throw CommandException.failed(node + " does not end, even by force; see its log");
+            throw CommandException.failed(node + " is still running after SIGKILL; see its log");
         }
         machine.terminal()
                 .print(node + " is down until timenet start " + node + ", or until a rollout");

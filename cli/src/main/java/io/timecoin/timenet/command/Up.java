@@ -109,7 +109,7 @@ final class Up implements Callable<Integer> {
                 PlacedNetwork running = resumed.get();
                 machine.terminal()
                         .say(
-                                "network %s goes on as it is; timenet up FILE changes it to what a file says"
+                                "network %s resumes unchanged; timenet up FILE applies a manifest"
                                         .formatted(running.name()));
                 return follow(running, Goal.running(running.status()), start, limit);
             }
@@ -164,7 +164,7 @@ final class Up implements Callable<Integer> {
     private static void checkRegistry(String registry) {
         if (!(registry + "/time-node:1").matches(ImageReference.PATTERN)) {
             throw CommandException.badInput(
-                    "--registry \"%s\" is no registry: write its host and path, such as registry.example/time"
+                    "--registry \"%s\" is not a valid registry: give its host and path, such as registry.example/time"
                             .formatted(registry));
         }
     }

@@ -76,7 +76,7 @@ public record JavaRuntime(Path home, Path work) {
         }
         Path home = folder.resolve("java-" + fingerprint());
         if (!Files.isDirectory(home)) {
-            say.accept("linking the Java of images (about ten seconds, once)");
+            say.accept("linking the Java runtime for images (about ten seconds, once)");
             Files.createDirectories(folder);
             Path linking = Files.createTempDirectory(folder, ".linking-");
             try {

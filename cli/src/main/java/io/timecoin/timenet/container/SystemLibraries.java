@@ -81,7 +81,7 @@ final class SystemLibraries {
                                 binary
                                         + " needs "
                                         + line.group(1)
-                                        + ", which this machine has not");
+                                        + ", which is missing on this machine");
                     }
                 });
         return found.stream().filter(fromOutside).toList();

@@ -84,7 +84,7 @@ public record ImageStore(Path root) {
         return StateLock.take(root.resolve(name), BUILD_WAIT)
                 .orElseThrow(() ->
                         CommandException.failed(
-                                "another timenet builds an image; try again when it is done"));
+                                "another timenet is building an image; try again when it is done"));
     }
 
     private Image build(ImageManifest manifest, Training training, Path building)

@@ -42,12 +42,12 @@ public final class ClusterFailures {
             case FORBIDDEN ->
                     failed(
                             ExitCode.FAILED,
-                            said(failure) + "; the user of the kubeconfig lacks that right",
+                            said(failure) + "; the user of the kubeconfig lacks that permission",
                             failure);
             case NOT_FOUND -> failed(ExitCode.NOT_FOUND, said(failure), failure);
             case UNPROCESSABLE ->
-                    failed(ExitCode.BAD_INPUT, "the cluster refuses it: " + said(failure), failure);
-            default -> failed(ExitCode.FAILED, "the cluster answers: " + said(failure), failure);
+                    failed(ExitCode.BAD_INPUT, "the cluster rejected the request: " + said(failure), failure);
+            default -> failed(ExitCode.FAILED, "the cluster returned an error: " + said(failure), failure);
         };
     }
 

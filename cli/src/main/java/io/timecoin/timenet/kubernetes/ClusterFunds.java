@@ -74,7 +74,7 @@ final class ClusterFunds implements Funds {
         return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(secret).get())
                 .orElseThrow(() ->
                         CommandException.notFound(
-                                "there is no Secret %s in namespace %s: network %s has no coins to give, or its keys are gone"
+                                "there is no Secret %s in namespace %s: network %s has no funding key, or its keys were deleted"
                                         .formatted(secret, namespace, name())));
     }
 

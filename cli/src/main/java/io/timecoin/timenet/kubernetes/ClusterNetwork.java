@@ -143,7 +143,7 @@ record ClusterNetwork(
     @Override
     public String hint() {
         String kubectl = cluster.kubectlHint();
-        return "look at: timenet status --watch --on %s, timenet logs NODE -f --on %s, kubectl get tnet, kubectl describe tnet %s%s"
+        return "inspect with: timenet status --watch --on %s, timenet logs NODE -f --on %s, kubectl get tnet, kubectl describe tnet %s%s"
                 .formatted(
                         cluster.option(),
                         cluster.option(),

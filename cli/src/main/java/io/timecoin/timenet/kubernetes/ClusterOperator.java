@@ -50,7 +50,7 @@ public final class ClusterOperator {
                 .filter(pod ->
                         ask(pod, "/metrics").filter(text -> text.contains(PASSES)).isPresent())
                 .findFirst()
-                .orElseThrow(() -> CommandException.failed("no replica of the operator acts"));
+                .orElseThrow(() -> CommandException.failed("no operator replica is the leader"));
     }
 
     /**
@@ -83,7 +83,7 @@ public final class ClusterOperator {
 
     private String metricsOf(String pod) {
         return ask(pod, "/metrics")
-                .orElseThrow(() -> CommandException.failed(pod + " does not tell its meters"));
+                .orElseThrow(() -> CommandException.failed(pod + " does not serve its metrics"));
     }
 
     private List<String> replicas() {

@@ -48,7 +48,7 @@ public record CurrentCluster(boolean installing, Optional<String> registry) impl
 
     @Override
     public void load(Path archive) {
-        throw new UnsupportedOperationException("a cluster of others pulls its images itself");
+        throw new UnsupportedOperationException("the current cluster pulls its images from a registry");
     }
 
     @Override

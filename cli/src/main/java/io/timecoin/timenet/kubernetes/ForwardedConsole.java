@@ -63,7 +63,7 @@ public final class ForwardedConsole implements AutoCloseable {
                                     Names.CONSOLE_PORT, InetAddress.getLoopbackAddress(), port);
         } catch (KubernetesClientException | IllegalStateException | IllegalArgumentException e) {
             throw CommandException.badInput(
-                    "port %d cannot be had: %s; choose another one"
+                    "port %d is unavailable: %s; choose another one"
                             .formatted(port, e.getMessage()));
         }
     }

@@ -66,7 +66,7 @@ record Installation(Machine machine, Cluster cluster, KubernetesClient client) {
             return;
         } else if (deployment().isEmpty() || !isKnown(client)) {
             throw CommandException.badInput(
-                    "%s has no operator of TimeNetworks; --install installs it, which makes for all users of the cluster: %s"
+                    "%s has no TimeNetwork operator; --install installs it and creates these cluster-wide objects: %s"
                             .formatted(cluster.description(), SHARED));
         }
         awaitStart();
@@ -144,11 +144,11 @@ record Installation(Machine machine, Cluster cluster, KubernetesClient client) {
                     throw CommandException.failed(
                             "the operator does not start: "
                                     + reason
-                                    + "; make its image known to the cluster, then run this again");
+                                    + "; make its image available to the cluster, then run this again");
                 });
         if (!decided) {
             throw CommandException.failed(
-                    "the operator did not start within %d s; kubectl -n %s describe pods, kubectl -n %s logs deployment/%s tell why"
+                    "the operator did not start within %d s; kubectl -n %s describe pods, kubectl -n %s logs deployment/%s show why"
                             .formatted(START_LIMIT.toSeconds(), NAMESPACE, NAMESPACE, NAME));
         }
     }

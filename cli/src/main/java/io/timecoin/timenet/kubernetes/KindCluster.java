@@ -63,7 +63,7 @@ public record KindCluster(Machine machine, String name, boolean zones) implement
         }
         machine.terminal()
                 .say(
-                        "making kind cluster %s with %s"
+                        "creating kind cluster %s with %s"
                                 .formatted(
                                         name,
                                         zones
@@ -102,7 +102,7 @@ public record KindCluster(Machine machine, String name, boolean zones) implement
     public Config config() {
         if (!Files.exists(kubeconfig())) {
             throw CommandException.notFound(
-                    "there is no kind cluster %s; timenet up --on kind makes it".formatted(name));
+                    "there is no kind cluster %s; timenet up --on kind creates it".formatted(name));
         }
         return Kubeconfigs.read(kubeconfig());
     }

@@ -44,7 +44,7 @@ record OperatorSource(String repository) {
             throw CommandException.badInput(
                     "the cluster cannot pull the operator's image "
                             + PLAIN
-                            + ", which names no registry; nothing was made. Say where it was pushed with"
+                            + ", which names no registry; nothing was created. Name its registry with"
                             + " --registry, such as --registry registry.example/time (timenet release --registry"
                             + " pushes it), or load it on every node");
         }

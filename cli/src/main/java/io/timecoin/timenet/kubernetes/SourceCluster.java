@@ -23,7 +23,7 @@ public record SourceCluster(Machine machine) implements Cluster {
         if (!isRunning()) {
             machine.terminal()
                     .say(
-                            "starting a Kubernetes from source (some minutes the first time, to"
+                            "starting Kubernetes from source (several minutes the first time, to"
                                     + " compile it)");
             script("up").run();
         }

@@ -82,7 +82,7 @@ public final class LoadRun implements AutoCloseable {
             for (NodeLink link : links) {
                 link.open();
             }
-            terminal.say("paying " + plan.rate() + " times a second for " + plan.seconds() + " s");
+            terminal.say("paying " + plan.rate() + " times per second for " + plan.seconds() + " s");
             long start = System.nanoTime();
             submitAll(start);
             int missing = awaitAll(confirmations);
@@ -102,7 +102,7 @@ public final class LoadRun implements AutoCloseable {
         network = treasury.genesis().type();
         blockInterval = Duration.ofSeconds(treasury.genesis().blockIntervalSeconds());
         terminal.say(
-                "making %d coins of %d owners"
+                "creating %d coins for %d owners"
                         .formatted(plan.coins(blockInterval), plan.owners(blockInterval)));
         List<LoadCoin> coins = supply(treasury);
         owners = coins.stream().map(LoadCoin::owner).distinct().toList();

@@ -26,7 +26,7 @@ final class Deletion {
         tryDelete(folder, masternodes)
                 .ifPresent(user -> {
                     throw CommandException.failed(
-                            user + "; nothing was removed. End it, then try again");
+                            user + "; nothing was removed. Stop it, then try again");
                 });
     }
 
@@ -70,7 +70,7 @@ final class Deletion {
 
     private static String words(NodeFolder masternode) {
         return user(masternode).map(pid -> "process " + pid).orElse("a process")
-                + " works with "
+                + " is using "
                 + masternode.data();
     }
 }

@@ -41,8 +41,8 @@ public record LocalFunds(Machine machine, NetworkFolder network) implements Fund
                                 CommandException.notFound(
                                         "network "
                                                 + network.name()
-                                                + " has no coins to give: it is no test network, or"
-                                                + " was made before there was a faucet (timenet"
+                                                + " has no funding key: it is not a test network, or"
+                                                + " was created before the faucet existed (timenet"
                                                 + " down --data, then up)"));
         return OwnedKey.of(MasternodeKey.parse(pem).seed());
     }

@@ -87,7 +87,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
                 started() == 0
                         ? "network %s is down; timenet up%s brings it up"
                                 .formatted(name(), arguments())
-                        : "network %s has no supervisor: it is as it was left; timenet up%s starts one, its log is %s"
+                        : "network %s has no supervisor and is not being managed; timenet up%s starts one, its log is %s"
                                 .formatted(name(), arguments(), folder.supervisorLog()));
     }
 
@@ -157,7 +157,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
                         .map(address -> "in a browser: " + address + "\n")
                         .orElse("");
         return console
-                + "look at: timenet status --watch, timenet logs NODE -f, curl <RPC>/consensus_info,"
+                + "inspect with: timenet status --watch, timenet logs NODE -f, curl <RPC>/consensus_info,"
                 + " <RPC>/status, <RPC>/metrics";
     }
 
@@ -234,7 +234,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
         }
         if (Hibernation.isAsleep(status(), masternode)) {
             throw CommandException.failed(
-                    "%s sleeps: take it out of spec.hibernate, or set spec.hibernated to false, and timenet up FILE%s wakes it"
+                    "%s is hibernated: remove it from spec.hibernate, or set spec.hibernated to false, then run timenet up FILE%s"
                             .formatted(masternode, arguments()));
         }
         NodeFolder node = masternode(masternode);
@@ -250,7 +250,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
             Waiting.until(START_LIMIT, () -> hasEnded(node, before) || answers.getAsBoolean());
             if (hasEnded(node, before)) {
                 throw CommandException.failed(
-                        "%s ended again: %s; it is tried again until timenet stop %s"
+                        "%s exited again: %s; it is restarted until you run timenet stop %s"
                                 .formatted(masternode, NodeFailure.of(node.log()), masternode));
             }
             return answers.getAsBoolean();
@@ -317,7 +317,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
         for (NodeFolder node : nodes) {
             if (!NodeProcesses.end(node, now)) {
                 throw CommandException.failed(
-                        node.name() + " does not end, even by force; nothing was removed");
+                        node.name() + " is still running after SIGKILL; nothing was removed");
             }
         }
     }

@@ -135,7 +135,7 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
                             + masternodes
                             + " masternodes; one machine runs "
                             + PortBlock.MAX_MASTERNODES
-                            + " at most, Kubernetes more");
+                            + " at most; use Kubernetes for more");
         }
         for (MasternodePool pool : network.getSpec().masternodes()) {
             if (pool.keySecretRef() != null) {
@@ -169,7 +169,7 @@ public record LocalPlace(Machine machine, Optional<Integer> portBase, Optional<S
             boolean joins = wanted.getSpec().chain().join() != null;
             machine.terminal()
                     .say(
-                            "network %s is new: making %s"
+                            "network %s is new: creating %s"
                                     .formatted(folder.name(), joins ? "keys" : "keys and genesis"));
             creation.create(wanted, new PortBlock(base.orElseThrow()));
         }

@@ -130,7 +130,7 @@ public final class LocalPlatform implements AutoCloseable {
             return new ContainerState.Running();
         }
         if (facts.stopped()) {
-            return new ContainerState.Stopped(node.asleep() ? "asleep" : "stopped by timenet stop");
+            return new ContainerState.Stopped(node.asleep() ? "hibernated" : "stopped by timenet stop");
         }
         if (facts.wanted().isEmpty()) {
             return new ContainerState.Stopped("never started");
@@ -141,7 +141,7 @@ public final class LocalPlatform implements AutoCloseable {
         return new ContainerState.Waiting(
                 (crashes >= CRASH_LOOP_AFTER ? ContainerState.CRASH_LOOP : "Starting")
                         + (endedByItself
-                                ? ": it ended last with: " + NodeFailure.of(node.log())
+                                ? ": last exit: " + NodeFailure.of(node.log())
                                 : ""));
     }
 

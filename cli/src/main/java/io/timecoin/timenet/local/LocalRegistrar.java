@@ -76,7 +76,7 @@ final class LocalRegistrar {
             return Optional.of(
                     new Obstacle(
                             true,
-                            "a wallet that pays, for this network has no coins of its own:"
+                            "a payment from a wallet, because this network has no funding key:"
                                     + " time-cli masternode --help; the key is "
                                     + masternode.key()));
         }
@@ -87,7 +87,7 @@ final class LocalRegistrar {
         Optional<StateLock> coins = StateLock.tryTake(network.fundingLock());
         if (coins.isEmpty()) {
             return Optional.of(
-                    new Obstacle(false, "the command that spends the network's coins now"));
+                    new Obstacle(false, "another command that is spending the network's coins"));
         }
         try (StateLock _ = coins.get();
                 RpcClient rpc = new RpcClient(node.get())) {

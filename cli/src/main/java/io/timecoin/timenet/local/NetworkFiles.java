@@ -47,7 +47,7 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
         if (node.process().isPresent()) {
             throw CommandException.failed(
                     node.path()
-                            + " is a masternode that has run, and the file of its network is gone;"
+                            + " belongs to a masternode that has run, but its network's manifest is missing;"
                             + " restore network.yaml beside it, or move the folder away");
         }
         Deletion.delete(node.path(), List.of(node));
@@ -78,7 +78,7 @@ record NetworkFiles(Machine machine, NetworkFolder network) {
                     machine.clock().instant().plus(FIRST_START),
                     funding(wanted));
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw CommandException.badInput("the genesis cannot be made: " + e.getMessage());
+            throw CommandException.badInput("the genesis cannot be created: " + e.getMessage());
         }
     }
 

@@ -139,7 +139,7 @@ public record NodeProcesses(NetworkFolder network, ImageStore images, Path java)
                                         + template.image()
                                         + "; timenet image build "
                                         + template.image()
-                                        + " makes it"));
+                                        + " builds it"));
     }
 
     private void prepare(NodeFolder node) throws IOException {

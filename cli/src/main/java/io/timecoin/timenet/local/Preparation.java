@@ -116,7 +116,7 @@ public record Preparation(NetworkFolder network, PortBlock ports) {
                 .findFirst()
                 .orElseThrow(() ->
                         CommandException.failed(
-                                "masternodes that leave still have the last ports; try again when"
+                                "the remaining ports are held by departing masternodes; try again when"
                                         + " they are gone"));
     }
 }

@@ -82,7 +82,7 @@ public final class Supervisor {
             TimeNetwork desired =
                     network.desired()
                             .orElseThrow(() ->
-                                    new IllegalStateException("the network was removed under me"));
+                                    new IllegalStateException("the network was removed while its supervisor was running"));
             platform.keepRevision(desired);
             Observed observed = platform.observe(desired);
             platform.keepEndorsed(desired, observed);

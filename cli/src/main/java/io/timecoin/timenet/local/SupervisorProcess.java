@@ -136,7 +136,7 @@ public record SupervisorProcess(NetworkFolder network) {
         return StateLock.take(network.supervisorLock(), patience)
                 .orElseThrow(() ->
                         CommandException.failed(
-                                "the supervisor of network %s does not end: it is the process that has %s open; nothing was stopped or removed"
+                                "the supervisor of network %s did not stop: it is the process that has %s open; nothing was stopped or removed"
                                         .formatted(network.name(), network.supervisorLock())));
     }
 }

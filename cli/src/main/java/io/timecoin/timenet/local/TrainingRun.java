@@ -80,7 +80,7 @@ public record TrainingRun(Path java, Clock clock, Consumer<String> say) implemen
                                             || reached(ports));
             if (!ended || !process.isAlive() || !partnerProcess.isAlive()) {
                 NodeFolder failed = partnerProcess.isAlive() ? trained : partner;
-                return without("its nodes made no blocks: " + NodeFailure.of(failed.log()));
+                return without("its nodes produced no blocks: " + NodeFailure.of(failed.log()));
             }
             process.toHandle().destroy();
             if (!Waiting.until(WRITE_LIMIT, () -> !process.isAlive())) {

@@ -27,7 +27,7 @@ record MasternodeRows(TimeNetworkStatus status) {
     private static final List<String> HEADER =
             List.of("NODE", "VERSION", "STATE", "HEIGHT", "SIGNED", "PEERS");
 
-    private static final String IN_WORK = "in work";
+    private static final String IN_WORK = "rolling";
     private static final String NOT_READY = "not ready";
 
     /** Returns the rows that fit; if some do not, upgrading and unready masternodes come first. */
@@ -48,7 +48,7 @@ record MasternodeRows(TimeNetworkStatus status) {
                         .collect(groupingBy(this::state, LinkedHashMap::new, counting()));
         if (unlisted > 0) {
             // The status of a large network omits healthy masternodes.
-            others.put("as they should be", (long) unlisted);
+            others.put("healthy", (long) unlisted);
         }
         lines.add(
                 others.entrySet().stream()
@@ -82,7 +82,7 @@ record MasternodeRows(TimeNetworkStatus status) {
 
     private String state(MemberStatus one) {
         if (status.hibernated().contains(one.pod())) {
-            return "asleep";
+            return "hibernated";
         }
         Optional<RolloutStatus> rollout =
                 Optional.ofNullable(status.rollout()).filter(NetworkScreen::goesOn);
@@ -95,7 +95,7 @@ record MasternodeRows(TimeNetworkStatus status) {
                     .map(MemberStates::words)
                     .orElse(NOT_READY);
         }
-        return rollout.map(known -> isDone(one, known) ? "done" : "to come").orElse("ready");
+        return rollout.map(known -> isDone(one, known) ? "done" : "pending").orElse("ready");
     }
 
     /** During a rollback, a masternode is done once it no longer has the rollout's revision. */

@@ -36,7 +36,7 @@ public record NetworkReport(
         Optional.ofNullable(status.chain())
                 .map(ChainStatus::join)
                 .ifPresent(
-                        line -> lines.addAll(List.of("", "others join by: timenet join " + line)));
+                        line -> lines.addAll(List.of("", "others can join with: timenet join " + line)));
         return List.copyOf(lines);
     }
 
@@ -74,7 +74,7 @@ public record NetworkReport(
         List<String> lines = new ArrayList<>();
         lines.add("");
         lines.addAll(
-                new Table(List.of("OF OTHERS", "NODE ID", "VERSION", "STATE"), others).lines());
+                new Table(List.of("EXTERNAL", "NODE ID", "VERSION", "STATE"), others).lines());
         return lines;
     }
 

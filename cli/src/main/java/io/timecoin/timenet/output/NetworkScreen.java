@@ -50,7 +50,7 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
     }
 
     private static String coloured(String row) {
-        return row.replaceAll("in work|not ready|X+", YELLOW + "$0" + PLAIN);
+        return row.replaceAll("rolling|not ready|X+", YELLOW + "$0" + PLAIN);
     }
 
     private String versions() {
@@ -99,8 +99,8 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
         List<String> passed =
                 all.stream().filter(GateStatus::passed).map(GateStatus::name).toList();
         return passed.isEmpty()
-                ? "none of %d holds yet".formatted(all.size())
-                : "%d of %d hold: %s"
+                ? "none of %d passed yet".formatted(all.size())
+                : "%d of %d passed: %s"
                         .formatted(passed.size(), all.size(), String.join(", ", passed));
     }
 

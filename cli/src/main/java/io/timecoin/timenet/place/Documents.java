@@ -60,9 +60,9 @@ public final class Documents {
                     names(others)
                             + " of "
                             + file
-                            + " is left out: timenet applies the "
+                            + " is ignored: timenet applies the "
                             + KIND
-                            + " only, kubectl apply -f all");
+                            + " only; kubectl apply -f applies all objects");
         }
         return network;
     }

@@ -69,7 +69,7 @@ public final class RecoveryRun {
             recover(nodes, Voters.of(nodes.found()));
         } catch (RecoveryRefused e) {
             throw CommandException.failed(
-                    "the survivors' statements make no recovery: " + e.getMessage());
+                    "the survivors' statements do not form a valid recovery: " + e.getMessage());
         }
     }
 

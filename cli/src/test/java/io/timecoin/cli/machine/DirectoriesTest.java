@@ -58,7 +58,7 @@ class DirectoriesTest {
                 .isEqualTo(Directories.of(Map.of(), other));
         assertThat(notices)
                 .containsExactly(
-                        "HOME is %s, where no networks and no wallet are; HOME=%s has some"
+                        "HOME is %s, which has no networks or wallet; found some under HOME=%s"
                                 .formatted(other, account));
 
         Files.createDirectories(other.resolve(kept));

@@ -47,7 +47,7 @@ class RestoreTest {
 
     @Test
     void aPersonIsAskedForThemAndAFileIsNot(@TempDir Path folder) {
-        assertThat(said(folder, true)).startsWith("Type or paste the words").contains("not 2");
+        assertThat(said(folder, true)).startsWith("Type or paste the recovery phrase").contains("not 2");
         assertThat(said(folder, false)).doesNotContain("Type").contains("not 2");
     }
 

@@ -125,7 +125,7 @@ class CommandLineTest {
     @Test
     void aLineThatWasCutOffIsBadInput() {
         assertThat(run("join", "time-join:testnet/abab")).isEqualTo(2);
-        assertThat(output()).contains("the line is cut off before", "copy all of it");
+        assertThat(output()).contains("the join string is cut off before", "copy all of it");
     }
 
     @Test
@@ -141,7 +141,7 @@ class CommandLineTest {
 
         assertThat(code).isEqualTo(2);
         assertThat(file).hasContent("mine");
-        assertThat(output()).contains("exists already: change it");
+        assertThat(output()).contains("exists already: edit it");
     }
 
     @Test
@@ -154,7 +154,7 @@ class CommandLineTest {
     void aRegistryIsAHostAndAPath() {
         assertThat(run("up", "--on", "current", "--registry", "https://registry.example/time"))
                 .isEqualTo(2);
-        assertThat(output()).contains("write its host and path, such as registry.example/time");
+        assertThat(output()).contains("give its host and path, such as registry.example/time");
     }
 
     @Test
@@ -240,7 +240,7 @@ class CommandLineTest {
         assertThat(again).as("up without a file, and there is no checkout with one").isEqualTo(4);
         assertThat(removed).isZero();
         assertThat(output())
-                .contains("network testnet goes on as it is; timenet up FILE", "down and removed");
+                .contains("network testnet resumes unchanged; timenet up FILE", "down and removed");
         assertThat(network.path()).doesNotExist();
     }
 

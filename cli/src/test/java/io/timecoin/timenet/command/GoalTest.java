@@ -106,8 +106,8 @@ class GoalTest {
 
         assertThat(NetworkWait.goesOn(" -n testnet", DESIRED, before))
                 .isEqualTo(
-                        "it goes on in the background: timenet status --watch -n testnet shows it,"
-                                + " rollout.paused in its file holds it, timenet rollback -n testnet"
+                        "it continues in the background: timenet status --watch -n testnet shows it,"
+                                + " rollout.paused in its manifest pauses it, timenet rollback -n testnet"
                                 + " goes back to time-node:1.0.0, timenet down -n testnet ends the"
                                 + " network");
         assertThat(NetworkWait.goesOn("", DESIRED, TimeNetworkStatus.builder().build()))

@@ -50,6 +50,6 @@ class SystemLibrariesTest {
                         SystemLibraries.read(
                                 BINARY, "\tlibstdc++.so.6 => not found\n", List.of(own)))
                 .isInstanceOf(CommandException.class)
-                .hasMessage(BINARY + " needs libstdc++.so.6, which this machine has not");
+                .hasMessage(BINARY + " needs libstdc++.so.6, which is missing on this machine");
     }
 }

@@ -33,7 +33,7 @@ class ClusterFailuresTest {
     void aMissingRightIsTold() {
         assertThat(ClusterFailures.explain(answered(403, "timenetworks is forbidden")))
                 .hasMessageContaining("timenetworks is forbidden")
-                .hasMessageContaining("lacks that right");
+                .hasMessageContaining("lacks that permission");
     }
 
     private static KubernetesClientException answered(int code, String message) {

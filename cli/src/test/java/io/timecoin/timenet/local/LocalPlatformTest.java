@@ -126,7 +126,7 @@ class LocalPlatformTest {
         platform.act(new Action.End("gold-0"));
         assertThat(network.node("gold-0").stopNow()).exists();
         Masternode asleep = await("gold-0", node -> node.instance().isEmpty());
-        assertThat(asleep.container()).isEqualTo(new ContainerState.Stopped("asleep"));
+        assertThat(asleep.container()).isEqualTo(new ContainerState.Stopped("hibernated"));
         assertThat(asleep.assigned()).contains(revision);
 
         platform.keepAsleep(status(HibernationStep.WAKING));

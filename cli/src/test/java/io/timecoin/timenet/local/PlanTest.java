@@ -116,8 +116,8 @@ class PlanTest {
 
         assertThat(output())
                 .contains("spec.masternodes[0].replicas: 1 -> 2")
-                .contains("make      gold-1")
-                .contains("then      gold-1 joins; 5 masternodes, the quorum can spare 1")
+                .contains("create    gold-1")
+                .contains("then      gold-1 joins; 5 masternodes, fault tolerance 1")
                 .doesNotContain("wave");
     }
 

@@ -32,14 +32,14 @@ class NetworkScreenTest {
                         "blocks     height 120, the last 4 s ago, quorum 3 of 4, missed slots 0",
                         "connected  5 of 6 pairs; not node-0 with node-2",
                         "rollout    time-node:1.0.0 to time-node:1.0.1 for 35 s, wave 2/4: node-1",
-                        "gates      2 of 3 hold: version, agreement",
+                        "gates      2 of 3 passed: version, agreement",
                         "waits for  ready: node-1 has height 100 of 120",
                         "",
                         "NODE    VERSION  STATE    HEIGHT  SIGNED  PEERS",
                         "node-0  1.0.1    done     120     119     3      \\",
-                        "node-1  1.0.0    in work  120     119     3      · \\",
-                        "node-2  1.0.0    to come  120     119     3      X · \\",
-                        "node-3  1.0.0    to come  120     119     3      · · · \\");
+                        "node-1  1.0.0    rolling  120     119     3      · \\",
+                        "node-2  1.0.0    pending  120     119     3      X · \\",
+                        "node-3  1.0.0    pending  120     119     3      · · · \\");
     }
 
     @ParameterizedTest
@@ -55,9 +55,9 @@ class NetworkScreenTest {
         assertThat(lines(rollingOut(100), new Screen.Size(11, 80)))
                 .endsWith(
                         "NODE    VERSION  STATE    HEIGHT  SIGNED  PEERS",
-                        "node-1  1.0.0    in work  120     119     99",
+                        "node-1  1.0.0    rolling  120     119     99",
                         "node-0  1.0.1    done     120     119     99",
-                        "and 98 to come");
+                        "and 98 pending");
     }
 
     @Test
@@ -65,7 +65,7 @@ class NetworkScreenTest {
         TimeNetworkStatus status =
                 rollingOut(100).toBuilder().rollout(null).members(members(1)).build();
 
-        assertThat(lines(status, USUAL)).endsWith("and 99 as they should be");
+        assertThat(lines(status, USUAL)).endsWith("and 99 healthy");
     }
 
     @Test
@@ -105,7 +105,7 @@ class NetworkScreenTest {
 
         List<String> coloured = screen.lines(USUAL, true);
 
-        assertThat(coloured).anyMatch(line -> line.contains("\u001b[33min work\u001b[0m"));
+        assertThat(coloured).anyMatch(line -> line.contains("\u001b[33mrolling\u001b[0m"));
         assertThat(coloured.stream().map(line -> line.replaceAll("\u001b\\[[0-9]+m", "")))
                 .isEqualTo(screen.lines(USUAL, false));
     }

@@ -113,7 +113,7 @@ class DocumentsTest {
                 .containsExactly(
                         "Namespace money of "
                                 + file
-                                + " is left out: timenet applies the TimeNetwork only, kubectl apply -f all");
+                                + " is ignored: timenet applies the TimeNetwork only; kubectl apply -f applies all objects");
     }
 
     @Test
@@ -142,7 +142,7 @@ class DocumentsTest {
                     """
                     network: Testnet  | network: testnet   | "testnet" is not allowed: it must be Mainnet or Testnet
                     stableFor: 4s     | minSuccess: 90 %   | "90 %" is not allowed (write 90%)
-                    name: testnet     | name: off          | false is not allowed: it must be a text in quotes
+                    name: testnet     | name: off          | false is not allowed: it must be a quoted string
                     """)
     void whatAnApiServerRefusesIsRefusedWithTheRightSpelling(
             String right, String written, String message) {

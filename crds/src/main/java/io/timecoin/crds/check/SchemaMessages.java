@@ -69,15 +69,15 @@ final class SchemaMessages {
 
     private static String kind(JsonNode schema) {
         if (schema.path("x-kubernetes-int-or-string").asBoolean()) {
-            return "a whole number or a text";
+            return "a whole number or a string";
         }
         return switch (schema.path("type").asText()) {
             case "integer" -> "a whole number";
             case "number" -> "a number";
             case "boolean" -> "true or false";
-            case "string" -> "a text in quotes" + purpose(schema);
+            case "string" -> "a quoted string" + purpose(schema);
             case "array" -> "a list";
-            default -> "a block of fields: " + knownFields(schema);
+            default -> "an object with the fields: " + knownFields(schema);
         };
     }
 

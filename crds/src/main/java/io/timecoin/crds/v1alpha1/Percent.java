@@ -15,7 +15,7 @@ public record Percent(int value) {
 
     public Percent {
         if (value < 0 || value > 100) {
-            throw new IllegalArgumentException("a percentage lies within 0 and 100: " + value);
+            throw new IllegalArgumentException("a percentage must be from 0 to 100: " + value);
         }
     }
 

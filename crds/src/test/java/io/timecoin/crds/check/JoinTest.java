@@ -63,7 +63,7 @@ class JoinTest {
     void onlyTheTrustedBlockMayChange() {
         TimeNetwork old = accepted(CHECKER.check(joined("/spec/image", "time-node:1.1.0")));
         String change =
-                "the chain of a network cannot change: make another network to join another chain";
+                "the chain of a network cannot change: create another network to join another chain";
 
         assertThat(problems(CHECKER.checkUpdate(old, TimeNetworkCodec.toYaml(old)))).isEmpty();
         assertThat(

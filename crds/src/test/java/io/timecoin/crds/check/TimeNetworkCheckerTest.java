@@ -137,7 +137,7 @@ class TimeNetworkCheckerTest {
                 "/spec/chain/network ~ Devnet ~ spec.chain.network: \"Devnet\" is not allowed: it must be Mainnet or Testnet",
                 "/spec/chain/blockInterval ~ 0s ~ spec.chain.blockInterval: blockInterval must be from 1s to 1h",
                 "/spec/chain/blockInterval ~ 61m ~ spec.chain.blockInterval: blockInterval must be from 1s to 1h",
-                "/spec/chain/blockInterval ~ 2 ~ spec.chain.blockInterval: 2 is not allowed: it must be a text in quotes: Time between blocks, from 1s to 1h. Slots are aligned to the genesis time. Ignored with join.",
+                "/spec/chain/blockInterval ~ 2 ~ spec.chain.blockInterval: 2 is not allowed: it must be a quoted string: Time between blocks, from 1s to 1h. Slots are aligned to the genesis time. Ignored with join.",
                 "/spec/chain/blockInterval ~ fast ~ spec.chain.blockInterval: \"fast\" is not allowed: Time between blocks, from 1s to 1h. Slots are aligned to the genesis time. Ignored with join. (form ^([0-9]{1,6}([.][0-9]{1,3})? ?(ms|s|m|h) ?){1,4}$)",
                 "/spec/chain/genesisTime ~ 2026-02-30T00:00:00Z ~ spec.chain.genesisTime: \"2026-02-30T00:00:00Z\" is not a date-time",
                 "/spec/chain/allocations ~ [{address: TIME1111111111111111111111111111111111, amount: \"1\"}] ~ spec.chain.allocations: addresses begin with TIME0 on Testnet and with TIME1 on Mainnet",
@@ -155,14 +155,14 @@ class TimeNetworkCheckerTest {
                 "/spec/masternodes/0/env ~ [{name: TIME_X, valueOf: {}}] ~ spec.masternodes[0].env[0].valueOf: unknown field; known here: name, value, valueFrom",
                 "/spec/masternodes/0/env ~ [{name: TIME_X, value: x, valueFrom: {}}] ~ spec.masternodes[0].env[0].valueFrom: a variable has value or valueFrom, not both",
                 "/spec/masternodes/0/volumes ~ [{emptyDir: {}}] ~ spec.masternodes[0].volumes[0].name: is required",
-                "/spec/masternodes/0/volumes ~ [{name: key, emptyDir: {}}] ~ spec.masternodes[0].volumes: data, genesis, key, peers, settings and tmp are volumes of the node itself: name yours otherwise",
-                "/spec/masternodes/0/initContainers ~ [{name: node, image: \"proxy:1\"}] ~ spec.masternodes[0].initContainers: node is the container of the masternode itself: name yours otherwise",
+                "/spec/masternodes/0/volumes ~ [{name: key, emptyDir: {}}] ~ spec.masternodes[0].volumes: data, genesis, key, peers, settings and tmp are reserved volume names: choose another name",
+                "/spec/masternodes/0/initContainers ~ [{name: node, image: \"proxy:1\"}] ~ spec.masternodes[0].initContainers: node is a reserved container name: choose another name",
                 "/spec/masternodes/0/resources ~ {limit: {}} ~ spec.masternodes[0].resources.limit: unknown field; known here: claims, limits, requests",
                 "/spec/rollout/maxUnavailable ~ 0 ~ spec.rollout.maxUnavailable: maxUnavailable must be Quorum, a number from 1 to 1000, or a percentage from 1% to 100%",
                 "/spec/rollout/maxUnavailable ~ 99999999999 ~ spec.rollout.maxUnavailable: maxUnavailable must be Quorum, a number from 1 to 1000, or a percentage from 1% to 100%",
                 "/spec/rollout/maxUnavailable ~ 0% ~ spec.rollout.maxUnavailable: maxUnavailable must be Quorum, a number from 1 to 1000, or a percentage from 1% to 100%",
                 "/spec/rollout/maxUnavailable ~ all ~ spec.rollout.maxUnavailable: maxUnavailable must be Quorum, a number from 1 to 1000, or a percentage from 1% to 100%",
-                "/spec/rollout/maxUnavailable ~ [1] ~ spec.rollout.maxUnavailable: [1] is not allowed: it must be a whole number or a text",
+                "/spec/rollout/maxUnavailable ~ [1] ~ spec.rollout.maxUnavailable: [1] is not allowed: it must be a whole number or a string",
                 "/spec/rollout/reserve ~ -1 ~ spec.rollout.reserve: -1 is not allowed: it must be from 0 to 1000",
                 "/spec/rollout/canary ~ -1 ~ spec.rollout.canary: -1 is not allowed: it must be from 0 to 1000",
                 "/spec/rollout/gates/handshakes ~ {minSuccess: 101%} ~ spec.rollout.gates.handshakes.minSuccess: \"101%\" is not allowed: Share of the handshakes started within stableFor that must have completed. (form ^(100|[0-9]{1,2})%$)",
@@ -178,7 +178,7 @@ class TimeNetworkCheckerTest {
                 "/spec/imagee ~ x ~ spec.imagee: unknown field; known here: backup, chain, console, deregistered, endorse, hibernate, hibernated, image, imagePullPolicy, imagePullSecrets, masternodes, monitoring, networkPolicy, p2p, peers, recovery, restore, rollout, rpc",
                 "/specs ~ {} ~ specs: unknown field; known here: apiVersion, kind, metadata, spec, status",
                 "/metadata/lables ~ {} ~ metadata.lables: unknown field; known here: name, annotations, creationTimestamp, deletionGracePeriodSeconds, deletionTimestamp, finalizers, generateName, generation, labels, managedFields, namespace, ownerReferences, resourceVersion, selfLink, uid",
-                "/spec/masternodes/0/labels ~ {team: 1} ~ spec.masternodes[0].labels.team: 1 is not allowed: it must be a text in quotes"
+                "/spec/masternodes/0/labels ~ {team: 1} ~ spec.masternodes[0].labels.team: 1 is not allowed: it must be a quoted string"
             })
     void refuses(String field, String value, String problem) {
         assertThat(problems(CHECKER.check(with(field, value)))).containsExactly(problem);

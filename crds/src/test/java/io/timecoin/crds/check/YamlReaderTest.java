@@ -53,7 +53,7 @@ class YamlReaderTest {
     void aTextThatIsNoBlockIsRefused() {
         assertThat(problems(CHECKER.check("TimeNetwork\n")))
                 .containsExactly(
-                        "\"TimeNetwork\" is not allowed: it must be a block of fields: apiVersion, kind, metadata, spec, status");
+                        "\"TimeNetwork\" is not allowed: it must be an object with the fields: apiVersion, kind, metadata, spec, status");
     }
 
     @Test

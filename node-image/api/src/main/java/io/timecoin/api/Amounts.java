@@ -48,12 +48,12 @@ public final class Amounts {
         try {
             long units = decimal.movePointRight(DECIMALS).longValueExact();
             if (units < 0) {
-                throw new IllegalArgumentException("an amount is not negative: " + decimal);
+                throw new IllegalArgumentException("an amount must not be negative: " + decimal);
             }
             return units;
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException(
-                    decimal + " TIME is more than an amount can be, or has more than 8 places", e);
+                    decimal + " TIME exceeds the maximum amount, or has more than 8 places", e);
         }
     }
 }

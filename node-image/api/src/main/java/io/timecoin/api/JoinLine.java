@@ -102,7 +102,7 @@ public record JoinLine(
         int start = text.toLowerCase(Locale.ROOT).indexOf(PREFIX);
         if (start < 0) {
             throw new IllegalArgumentException(
-                    "this is no line to join a network by: it begins with "
+                    "this is not a join string: a join string begins with "
                             + PREFIX
                             + ", and every node of the network shows it: timenet status");
         }
@@ -111,7 +111,7 @@ public record JoinLine(
         if (parts.length < PARTS.size() || last.isEmpty()) {
             int lacking = last.isEmpty() ? parts.length - 1 : parts.length;
             throw new IllegalArgumentException(
-                    "the line is cut off before "
+                    "the join string is cut off before "
                             + PARTS.get(lacking)
                             + ": copy all of it, and put it into quotes if it has line breaks");
         }

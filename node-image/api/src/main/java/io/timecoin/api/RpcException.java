@@ -77,10 +77,10 @@ public final class RpcException extends Exception {
             return "no TLS connection with the node at %s: %s; does it serve TLS, is its CA trusted, and does its certificate name this host?"
                     .formatted(node, tls.get().getMessage());
         }
-        return "no answer of the node at "
+        return "no response from the node at "
                 + node
                 + (cause.getMessage() == null ? "" : ": " + cause.getMessage())
-                + "; does it run, and is this its RPC port?";
+                + "; is it running, and is this its RPC port?";
     }
 
     /** Converts an HTTP error response from the node or from a proxy in front of it. */
@@ -120,7 +120,7 @@ public final class RpcException extends Exception {
                 UNAUTHORIZED,
                 "the node at "
                         + node
-                        + " wants its cookie or token: name the file that holds it (rpc.cookie in the"
+                        + " requires its cookie or token: name the file that holds it (rpc.cookie in the"
                         + " node's data folder is new at each start)");
     }
 

@@ -85,8 +85,8 @@ methods:
   - name: getmembershipchanges
     x-command: get-membership-changes
     summary: >-
-      Heights of the blocks that changed anything about the masternodes, from the lowest, at most 1,000. With these blocks
-      and their certificates anyone can follow the masternodes from the genesis on.
+      Up to 1,000 heights of blocks that changed the masternode set, in ascending order. With these blocks
+      and their certificates anyone can verify the masternode set from the genesis.
     params:
       - {name: above, summary: Only higher ones. Default 0., required: false, schema: {$ref: '#/components/schemas/Height'}}
     result: {name: heights, schema: {type: array, items: {$ref: '#/components/schemas/Height'}}}
@@ -166,17 +166,17 @@ methods:
   - name: listunspent
     x-command: list-unspent
     summary: >-
-      What addresses, or this node's own key, can spend now: outputs of blocks and of final transactions that no pending
-      transaction uses. Collateral is among them once its masternode has left. They come in a fixed order, at most 10,000 at
-      once: whoever gets as many as the limit asks again with the last one as "after".
+      The spendable outputs of addresses, or of this node's own key: outputs of blocks and of final transactions that no pending
+      transaction spends. Collateral is included once its masternode has left. They come in a fixed order, at most 10,000 at
+      once; if a page is full, call again with its last output as "after".
     params:
-      - {name: minconf, summary: Least confirmations. Default 0., required: false, schema: {type: integer, minimum: 0}}
-      - {name: maxconf, summary: Most confirmations., required: false, schema: {type: integer, minimum: 0}}
+      - {name: minconf, summary: Minimum confirmations. Default 0., required: false, schema: {type: integer, minimum: 0}}
+      - {name: maxconf, summary: Maximum confirmations., required: false, schema: {type: integer, minimum: 0}}
       - name: addresses
         summary: Up to 1,000 addresses.
         required: false
         schema: {type: array, items: {$ref: '#/components/schemas/Address'}, maxItems: 1000}
-      - {name: limit, summary: How many at most. Default 10000., required: false, schema: {type: integer, minimum: 1, maximum: 10000}}
+      - {name: limit, summary: Maximum number of results. Default 10000., required: false, schema: {type: integer, minimum: 1, maximum: 10000}}
       - name: after
         summary: Pagination cursor, the last txid:vout of the previous page.
         required: false
@@ -201,8 +201,8 @@ methods:
   - name: gettxoutsetinfo
     x-command: get-tx-out-set-info
     summary: >-
-      All unspent outputs after the newest block, with the hash of their set in protocol v1. One such question is worked on
-      at a time; the others, and those that take long, are answered BUSY (-32004, ask again).
+      All unspent outputs after the newest block, with the hash of their set in protocol v1. The node runs one such call
+      at a time; concurrent and slow calls fail with BUSY (-32004, retry).
     params: []
     result: {name: info, schema: {$ref: '#/components/schemas/OutputSet'}}
     examples:
@@ -219,10 +219,10 @@ methods:
     summary: The transactions in blocks that moved coins of an address, newest first.
     params:
       - {name: address, summary: An address of this network., required: true, schema: {$ref: '#/components/schemas/Address'}}
-      - {name: limit, summary: How many at most. Default 50., required: false, schema: {type: integer, minimum: 1, maximum: 1000}}
+      - {name: limit, summary: Maximum number of results. Default 50., required: false, schema: {type: integer, minimum: 1, maximum: 1000}}
       - name: before
         summary: >-
-          Only what stands before this transaction, such as the last one of the answer before, or in blocks below this height.
+          Only entries before this transaction, such as the last one of the previous page, or in blocks below this height.
         required: false
         schema: {$ref: '#/components/schemas/HeightOrHash'}
     result: {name: history, schema: {type: array, items: {$ref: '#/components/schemas/AddressEntry'}}}
@@ -245,7 +245,7 @@ methods:
         required: true
         schema: {type: array, items: {$ref: '#/components/schemas/Address'}, minItems: 1, maxItems: 1000}
       - {name: after, summary: Continue after this cursor., required: false, schema: {$ref: '#/components/schemas/Cursor'}}
-      - {name: limit, summary: How many at most. Default 1000., required: false, schema: {type: integer, minimum: 1, maximum: 1000}}
+      - {name: limit, summary: Maximum number of results. Default 1000., required: false, schema: {type: integer, minimum: 1, maximum: 1000}}
       - {name: newest_first, summary: List backwards from the newest. Default false., required: false, schema: {type: boolean}}
     result: {name: page, schema: {$ref: '#/components/schemas/TransferPage'}}
     examples:
@@ -261,7 +261,7 @@ methods:
     x-command: get-transaction
     summary: A transaction and its status.
     params:
-      - {name: txid, summary: Its id., required: true, schema: {$ref: '#/components/schemas/Hash'}}
+      - {name: txid, summary: The ID., required: true, schema: {$ref: '#/components/schemas/Hash'}}
     result: {name: transaction, schema: {$ref: '#/components/schemas/Transaction'}}
     examples:
       - name: the first coinbase
@@ -278,7 +278,7 @@ methods:
     x-command: get-raw-transaction
     summary: A serialized transaction in hex, or decoded as by gettransaction.
     params:
-      - {name: txid, summary: Its id., required: true, schema: {$ref: '#/components/schemas/Hash'}}
+      - {name: txid, summary: The ID., required: true, schema: {$ref: '#/components/schemas/Hash'}}
       - name: verbose
         summary: Whether to decode it as gettransaction does.
         required: false
@@ -296,8 +296,8 @@ methods:
   - name: sendrawtransaction
     x-command: send-raw-transaction
     summary: >-
-      Hands a signed transaction to the node, which checks it, passes it on and answers with its id; the same one again
-      changes nothing. Refusals: INVALID and CONFLICT (-26), UNKNOWN_INPUT, CHAIN_TOO_LONG and BUSY
+      Submits a signed transaction, which the node validates and relays, and returns its ID; resubmitting it
+      changes nothing. Errors: INVALID and CONFLICT (-26), UNKNOWN_INPUT, CHAIN_TOO_LONG and BUSY
       (-32004, try again).
     params:
       - {name: hex, summary: The transaction's bytes., required: true, schema: {$ref: '#/components/schemas/Hex'}}
@@ -311,7 +311,7 @@ methods:
     x-command: get-raw-mempool
     summary: The transactions in the mempool, in order of arrival.
     params:
-      - {name: verbose, summary: Whether details are wanted., required: false, schema: {$ref: '#/components/schemas/Detail'}}
+      - {name: verbose, summary: Whether to include details., required: false, schema: {$ref: '#/components/schemas/Detail'}}
     result:
       name: transactions
       schema:
@@ -358,8 +358,8 @@ methods:
     x-command: get-utxo-state
     summary: The state of an output, from unspent to confirmed.
     params:
-      - {name: txid, summary: The transaction that made it., required: true, schema: {$ref: '#/components/schemas/Hash'}}
-      - {name: vout, summary: Its index there. Default 0., required: false, schema: {type: integer, minimum: 0}}
+      - {name: txid, summary: The transaction that created the output., required: true, schema: {$ref: '#/components/schemas/Hash'}}
+      - {name: vout, summary: The output index. Default 0., required: false, schema: {type: integer, minimum: 0}}
     result: {name: state, schema: {$ref: '#/components/schemas/UtxoState'}}
     examples:
       - name: an unspent output
@@ -405,8 +405,8 @@ methods:
     x-command: get-tx-out
     summary: An unspent output, collateral included, or null if it is spent or unknown.
     params:
-      - {name: txid, summary: The transaction that made it., required: true, schema: {$ref: '#/components/schemas/Hash'}}
-      - {name: n, summary: Its index there. Default 0., required: false, schema: {type: integer, minimum: 0}}
+      - {name: txid, summary: The transaction that created the output., required: true, schema: {$ref: '#/components/schemas/Hash'}}
+      - {name: n, summary: The output index. Default 0., required: false, schema: {type: integer, minimum: 0}}
       - name: include_mempool
         summary: Whether to include the mempool. Default true.
         required: false
@@ -442,14 +442,14 @@ methods:
   - name: estimatesmartfee
     x-command: estimate-smart-fee
     summary: >-
-      No rate for the size of a transaction, for there is none, but the rule by which fees are made, in the place where
-      Bitcoin Core says why it knows no rate.
+      The fee rule. Fees do not depend on size, so there is no fee rate; the rule is returned in the field where
+      Bitcoin Core explains a missing estimate.
     params:
       - name: conf_target
         summary: Confirmation target in blocks; ignored.
         required: false
         schema: {type: integer, minimum: 1, maximum: 1008}
-      - {name: estimate_mode, summary: Makes no difference., required: false, schema: {type: string}}
+      - {name: estimate_mode, summary: Ignored., required: false, schema: {type: string}}
     result: {name: estimate, schema: {$ref: '#/components/schemas/FeeEstimate'}}
     examples:
       - name: for the next block
@@ -503,7 +503,7 @@ methods:
 
   - name: getmasternode
     x-command: get-masternode
-    summary: What a key is registered with, also while its registration waits; NOT_FOUND if it is not registered.
+    summary: The registration of a masternode key, even while it is queued; NOT_FOUND if it is not registered.
     params:
       - {name: public_key, summary: The masternode's key., required: true, schema: {$ref: '#/components/schemas/Hash'}}
     result: {name: masternode, schema: {$ref: '#/components/schemas/Registration'}}
@@ -547,9 +547,9 @@ methods:
   - name: getevidence
     x-command: get-evidence
     summary: >-
-      Masternodes that signed two things of which they may sign one: they are faulty, or their key is in use in two
-      places. Of each masternode the newest proof of a kind is kept. A signature covers what consensus.SignedBytes and
-      finality.ApprovalBatch say.
+      Masternodes that double-signed: they are faulty, or their key is in use in two
+      places. The newest proof of each kind is kept per masternode. The signed bytes are defined by SignedBytes and
+      ApprovalBatch.
     params: []
     result: {name: evidence, schema: {type: array, items: {$ref: '#/components/schemas/Evidence'}}}
     examples:
@@ -577,7 +577,7 @@ methods:
     x-command: validate-address
     summary: Validates an address's checksum and network.
     params:
-      - {name: address, summary: The text., required: true, schema: {type: string}}
+      - {name: address, summary: The address to validate., required: true, schema: {type: string}}
     result: {name: verdict, schema: {$ref: '#/components/schemas/AddressVerdict'}}
     examples:
       - name: an address
@@ -745,9 +745,9 @@ methods:
 
   - name: subscribe
     summary: >-
-      On a WebSocket: asks for the notices of a topic. Each comes as a call of "notice" without an id, with the
-      parameters subscription, topic, missed and event. Up to 1,024 notices wait for a client that reads slowly; those
-      that come while so many wait are dropped, and "missed" of the next one says how many.
+      On a WebSocket: subscribes to the notices of a topic. Each arrives as a call of "notice" without an id, with the
+      parameters subscription, topic, missed and event. Up to 1,024 notices are queued for a slow client; those
+      that arrive while the queue is full are dropped, and counted in "missed" of the next one.
     params:
       - name: topic
         summary: The topic to subscribe to.
@@ -766,9 +766,9 @@ methods:
         result: {name: subscription, value: '1'}
 
   - name: unsubscribe
-    summary: On a WebSocket, ends a subscription. The answer is false if there is none of this id.
+    summary: On a WebSocket, ends a subscription. The result is false if the ID is unknown.
     params:
-      - {name: subscription, summary: Its id., required: true, schema: {type: string}}
+      - {name: subscription, summary: The ID., required: true, schema: {type: string}}
     result: {name: ended, schema: {type: boolean}}
     examples:
       - name: the first one
@@ -786,7 +786,7 @@ components:
     AmountOfBlock:
       description: Null if this node has pruned the block.
       oneOf: [{$ref: '#/components/schemas/Amount'}, {type: 'null'}]
-    Seconds: {type: integer, description: Since 1970.}
+    Seconds: {type: integer, description: Seconds since 1970.}
     Detail:
       description: Verbosity; true means 1.
       oneOf: [{type: boolean}, {type: integer, minimum: 0, maximum: 2}]
@@ -807,8 +807,8 @@ components:
         headers: {$ref: '#/components/schemas/Height'}
         instant_finality: {const: true}
         mediantime: {$ref: '#/components/schemas/Seconds'}
-        pruned: {type: boolean, description: Whether blocks above the first one are missing here.}
-        pruneheight: {type: integer, minimum: 2, description: The lowest one that is here; only where some are missing.}
+        pruned: {type: boolean, description: Whether this node lacks old blocks other than the genesis.}
+        pruneheight: {type: integer, minimum: 2, description: The lowest stored block; only on a pruned node.}
         verificationprogress: {type: number, minimum: 0, maximum: 1}
     Block:
       type: object
@@ -958,7 +958,7 @@ components:
         vin: {type: array, items: {$ref: '#/components/schemas/TransactionInput'}}
         vout: {type: array, items: {$ref: '#/components/schemas/TransactionOutput'}}
         hex: {$ref: '#/components/schemas/Hex'}
-        state: {enum: [pending, final, confirmed], description: Final is what a quorum has approved.}
+        state: {enum: [pending, final, confirmed], description: Final means approved by a quorum.}
         approvals: {type: integer, minimum: 0}
         masternodes: {type: integer, minimum: 0}
         blockhash: {$ref: '#/components/schemas/Hash'}
@@ -1116,10 +1116,10 @@ components:
       required: [masternodes, pending_heartbeats, total_heartbeats, total_verified_count, unique_masternodes,
         verification_rate, verified_heartbeats]
       properties:
-        pending_heartbeats: {type: integer, description: Those with too few witnesses so far.}
+        pending_heartbeats: {type: integer, description: Heartbeats with too few witnesses so far.}
         total_heartbeats: {type: integer, minimum: 0}
         total_verified_count: {type: integer, minimum: 0}
-        unique_masternodes: {type: integer, minimum: 0, description: Masternodes of which any came.}
+        unique_masternodes: {type: integer, minimum: 0, description: Masternodes from which a heartbeat was received.}
         verification_rate: {type: number, description: Per cent of the heartbeats that are verified.}
         verified_heartbeats: {type: integer, minimum: 0}
         masternodes:
@@ -1131,7 +1131,7 @@ components:
             properties:
               address: {type: string, description: The masternode's name.}
               latest_sequence: {type: [integer, 'null'], description: Of the newest verified heartbeat.}
-              meets_tier: {type: boolean, description: Whether the uptime is what the tier asks for.}
+              meets_tier: {type: boolean, description: Whether the uptime meets the tier's requirement.}
               uptime: {type: number, minimum: 0, maximum: 1}
               verified_heartbeats: {type: integer, minimum: 0}
               witnesses: {type: integer, minimum: 0, description: Of the newest heartbeat.}

@@ -170,7 +170,7 @@ class ConsoleTest {
         assertThat(pairs.get(0).path("rttMillis").asDouble()).isEqualTo(0.46);
         assertThat(pairs.get(1).path("connected").asBoolean()).isFalse();
         assertThat(pairs.get(1).path("why").asText())
-                .matches("both run; it is gold-0[02] that dials.*");
+                .matches("both are running; gold-0[02] dials.*");
     }
 
     @Test

@@ -199,9 +199,9 @@ class ExplorerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "/search?q=nothing, nothing here is called \"nothing\"",
-        "/search?q=%3Cb%3E, nothing here is called \"<b>\"",
-        "/search, nothing here is called \"\"",
+        "/search?q=nothing, nothing matches \"nothing\"",
+        "/search?q=%3Cb%3E, nothing matches \"<b>\"",
+        "/search, nothing matches \"\"",
         "/blocks/99, not found",
         "/transactions/xyz, \"xyz\" is not a hash",
         "/addresses/genesis, \"genesis\" is not an address",

@@ -99,7 +99,7 @@ final class BareNetwork implements AutoCloseable {
                                             .allMatch(slot -> isConnected(client, slot)));
             if (!connected) {
                 throw CommandException.failed(
-                        "the benchmark ends: its masternodes did not connect within " + CONNECTED);
+                        "benchmark aborted: its masternodes did not connect within " + CONNECTED);
             }
         }
     }

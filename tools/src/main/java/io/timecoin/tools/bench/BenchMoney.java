@@ -61,7 +61,7 @@ final class BenchMoney extends Benchmark {
             }
         }
         for (int i = 0; coins > 0 && i < Math.max(1, rounds); i++) {
-            machine.terminal().say("making " + coins + " coins");
+            machine.terminal().say("creating " + coins + " coins");
             new ManyCoins(apart, image, samples).run(coins);
         }
     }

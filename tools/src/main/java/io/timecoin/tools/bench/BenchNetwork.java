@@ -103,7 +103,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
         arguments.addAll(more);
         run(arguments);
         return Optional.ofNullable(placed().status().rollout())
-                .orElseThrow(() -> CommandException.failed(name() + " tells no rollout"));
+                .orElseThrow(() -> CommandException.failed(name() + " reports no rollout"));
     }
 
     private PlacedNetwork placed() {
@@ -134,7 +134,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
     private void run(List<String> arguments) {
         if (TimenetCommand.commandLine(machine).execute(arguments.toArray(String[]::new)) != 0) {
             throw CommandException.failed(
-                    "the benchmark ends: timenet " + String.join(" ", arguments) + " failed");
+                    "benchmark aborted: timenet " + String.join(" ", arguments) + " failed");
         }
     }
 }

@@ -52,7 +52,7 @@ final class BenchRollout extends Benchmark {
             machine.terminal().say("a network of 4: start and upgrade");
             four.measureAlone(samples);
             if (place instanceof ClusterPlace cluster) {
-                machine.terminal().say("the operator: a minute at rest, then a start of a replica");
+                machine.terminal().say("the operator: one idle minute, then a replica restart");
                 new OperatorBench(cluster.operator(), on.kind(), samples).measure();
             }
             four.takeDown();

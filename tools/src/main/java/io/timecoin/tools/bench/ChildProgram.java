@@ -45,7 +45,7 @@ final class ChildProgram {
             List<String> lines = output.lines().toList();
             if (process.waitFor() != 0) {
                 throw CommandException.failed(
-                        "the benchmark ends: this failed: " + String.join(" ", command));
+                        "benchmark aborted: command failed: " + String.join(" ", command));
             }
             return lines;
         } finally {

@@ -35,7 +35,7 @@ record FloodRound(Machine machine, Image image, Path folder, Samples samples) {
             }
         }
         if (calm.isEmpty() || flooded.isEmpty()) {
-            throw CommandException.failed("the benchmark ends: its network decided no blocks");
+            throw CommandException.failed("benchmark aborted: its network decided no blocks");
         }
         samples.add(NodeMeasures.CALM_COMMIT, Samples.median(calm));
         samples.add(NodeMeasures.FLOODED_COMMIT, Samples.median(flooded));

@@ -84,9 +84,9 @@ record MoneyRound(SeparateMachine apart, Samples samples) {
             load.connect(funds);
             apart.machine().terminal().say("warming up");
             load.saturate(WARM_UP);
-            apart.machine().terminal().say("paying as fast as the network can");
+            apart.machine().terminal().say("measuring peak throughput");
             double capacity = sustain(funds, load);
-            apart.machine().terminal().say("offering twice as much");
+            apart.machine().terminal().say("offering twice the peak load");
             overload(funds, load, 2 * capacity);
             samples.add(MoneyMeasures.LOST, inNoBlock(load.accepted(), blocks, node));
         }

@@ -27,7 +27,7 @@ record NodeFigures(List<MetricsText> nodes, long nanos) {
                                 HttpResponse.BodyHandlers.ofString());
                 if (answer.statusCode() != 200) {
                     throw CommandException.failed(
-                            node + "/metrics answered " + answer.statusCode() + ", wants 200");
+                            node + "/metrics answered " + answer.statusCode() + ", expected 200");
                 }
                 read.add(new MetricsText(answer.body()));
             }

@@ -72,7 +72,7 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
     static double secondsToReady(ClusterOperator.Replica started) {
         Matcher listening = LISTENING.matcher(started.log());
         if (!listening.find()) {
-            throw CommandException.failed("the operator's log does not tell when it was ready");
+            throw CommandException.failed("the operator's log does not show when it was ready");
         }
         return Instant.parse(listening.group(1)).toEpochMilli() / MILLIS_PER_SECOND
                 - new MetricsText(started.meters()).value("process_start_time_seconds");

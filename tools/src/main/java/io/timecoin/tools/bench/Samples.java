@@ -86,7 +86,7 @@ final class Samples {
             case TEXT ->
                     new Table(
                                     List.of(
-                                            "MEASURE", "MEDIAN", "SPREAD", "AIM", "OF AIM",
+                                            "METRIC", "MEDIAN", "SPREAD", "TARGET", "OF TARGET",
                                             "SAMPLES"),
                                     figures().stream().map(Figure::row).toList())
                             .lines()

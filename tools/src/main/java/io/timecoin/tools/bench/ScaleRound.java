@@ -150,7 +150,7 @@ final class ScaleRound {
         List<String> command = new ArrayList<>(List.of("kill", "-s", name));
         processes.forEach(process -> command.add(Long.toString(process.pid())));
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
-            throw CommandException.failed("the benchmark ends: a masternode has exited");
+            throw CommandException.failed("benchmark aborted: a masternode has exited");
         }
     }
 
@@ -173,7 +173,7 @@ final class ScaleRound {
         }
         if (met.size() < size) {
             throw CommandException.failed(
-                    "the benchmark ends while it waits for gold-" + met.size());
+                    "benchmark aborted while waiting for gold-" + met.size());
         }
         return met;
     }

@@ -58,7 +58,7 @@ record SeparateMachine(Machine machine, Path folder) implements AutoCloseable {
         long start = System.nanoTime();
         if (start(arguments).waitFor() != 0) {
             throw CommandException.failed(
-                    "the benchmark ends: timenet " + String.join(" ", arguments) + " failed");
+                    "benchmark aborted: timenet " + String.join(" ", arguments) + " failed");
         }
         return Samples.secondsSince(start);
     }

@@ -167,7 +167,7 @@ final class SignedLoad implements AutoCloseable {
 
     private CommandException stalled() {
         return CommandException.failed(
-                "the benchmark ends: payments were neither final nor BUSY after %d s%s"
+                "benchmark aborted: payments were neither final nor BUSY after %d s%s"
                         .formatted(
                                 TIMEOUT.toSeconds(),
                                 lastFailure

@@ -62,7 +62,7 @@ record SyncRound(Machine machine, Image image, Path folder, int blocks, Samples 
         if (!Waiting.until(LIMIT, () -> !process.isAlive() || condition.getAsBoolean())
                 || !process.isAlive()) {
             throw CommandException.failed(
-                    "the benchmark ends: a node did not fetch its blocks within " + LIMIT);
+                    "benchmark aborted: a node did not fetch its blocks within " + LIMIT);
         }
     }
 }

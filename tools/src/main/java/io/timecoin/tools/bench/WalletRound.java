@@ -164,9 +164,9 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
         while (node.call(Calls.mempool()).contains(txid)) {
             if (System.nanoTime() - deadline >= 0) {
                 throw CommandException.failed(
-                        "the benchmark ends: "
+                        "benchmark aborted: "
                                 + txid
-                                + " is in no block after "
+                                + " is not in a block after "
                                 + PATIENCE.toSeconds()
                                 + " s");
             }
@@ -203,7 +203,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
             }
         }
         if (process.exitValue() != 0) {
-            throw CommandException.failed("the benchmark ends: " + name + " failed");
+            throw CommandException.failed("benchmark aborted: " + name + " failed");
         }
         return new Cost(Samples.secondsSince(start), peak);
     }
@@ -215,7 +215,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
     private static void require(String what, int found, int expected) {
         if (found != expected) {
             throw CommandException.failed(
-                    "the benchmark ends: %d %s, expected %d".formatted(found, what, expected));
+                    "benchmark aborted: %d %s, expected %d".formatted(found, what, expected));
         }
     }
 }

@@ -162,7 +162,7 @@ final class ReleaseCommand implements Callable<Integer> {
     private static void requireReplaceable(Path target) {
         if (Files.exists(target) && !Files.exists(target.resolve(Checksums.FILE))) {
             throw CommandException.badInput(
-                    target + " is there and holds no release; choose another --output");
+                    target + " exists and holds no release; choose another --output");
         }
     }
 
@@ -176,7 +176,7 @@ final class ReleaseCommand implements Callable<Integer> {
                     .ifPresent(java -> given.put(processor, java));
             if (!given.containsKey(processor) && !processor.isThisMachine()) {
                 throw CommandException.badInput(
-                        "packages for linux/%s bring a Java for it: name the folder of one with --java"
+                        "packages for linux/%s need a Java runtime for that platform: pass its directory with --java"
                                 .formatted(processor.label()));
             }
         }

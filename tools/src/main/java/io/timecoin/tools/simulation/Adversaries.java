@@ -17,7 +17,7 @@ final class Adversaries {
                 network,
                 Duration.ofSeconds(5),
                 () -> network.reached(network.due()),
-                "a liar delays for long");
+                "the chain is on schedule despite an equivocating leader");
     }
 
     static void liesToANodeThatSyncs(Simulation simulation) {

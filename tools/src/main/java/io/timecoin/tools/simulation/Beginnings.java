@@ -76,9 +76,9 @@ final class Beginnings {
         network.start(late);
         network.run(Duration.ofSeconds(60));
         simulation.require(
-                network.reached(network.due() - 1), "the missing past holds up the chain");
+                network.reached(network.due() - 1), "missing old blocks delay the chain");
         simulation.require(late.status().synced(), late + " is not ready");
-        simulation.require(late.disk().lowest() == PRUNED_BELOW, "somebody had the past");
+        simulation.require(late.disk().lowest() == PRUNED_BELOW, "a node still had the old blocks");
     }
 
     /** A node that keeps few blocks backfills no more than that. */

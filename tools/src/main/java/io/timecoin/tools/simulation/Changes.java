@@ -60,7 +60,7 @@ final class Changes {
                 SYNCED,
                 () -> node.height() >= network.due() && node.status().synced(),
                 node + " follows the chain");
-        simulation.require(node.disk().record().isEmpty(), node + " signs and is no masternode");
+        simulation.require(node.disk().record().isEmpty(), node + " signs although it is not a masternode");
         registrar.join(node);
         simulation.within(
                 network, CHANGED, () -> registrar.isMember(node), node + " is a masternode");
@@ -77,7 +77,7 @@ final class Changes {
             VirtualNode node) {
         registrar.leave(node);
         simulation.within(
-                network, CHANGED, () -> !registrar.isMember(node), node + " is no masternode");
+                network, CHANGED, () -> !registrar.isMember(node), node + " is deregistered");
         network.remove(node);
     }
 
@@ -125,6 +125,6 @@ final class Changes {
         simulation.within(network, HEALING, churn::isDone, "the last change is done");
         Payments.settle(simulation, network, spender);
         simulation.require(
-                network.highest().disk().membership().number() > 0, "somebody came or went");
+                network.highest().disk().membership().number() > 0, "the membership never changed");
     }
 }

@@ -25,7 +25,7 @@ final class Crowds {
         VirtualNetwork network = simulation.network(size);
         network.startAll();
         network.run(time);
-        simulation.require(network.reached(network.due() - 1), "somebody is late");
+        simulation.require(network.reached(network.due() - 1), "a node is late");
         return network;
     }
 }

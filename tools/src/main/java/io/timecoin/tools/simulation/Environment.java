@@ -95,7 +95,7 @@ final class Environment {
                     "blocks stop without " + third + ", for two others do not hear each other");
             simulation.require(
                     network.up().stream().allMatch(node -> node.status().readiness().ready()),
-                    "who hears the others through one of them says that it is alone");
+                    "a node that reaches the others through a relay is not ready");
             network.start(third);
             simulation.within(
                     network,
@@ -160,6 +160,6 @@ final class Environment {
                 network,
                 Duration.ofSeconds(20),
                 () -> network.reached(network.due()),
-                "all are on schedule after the clocks were put right");
+                "all are on schedule after the clocks were corrected");
     }
 }

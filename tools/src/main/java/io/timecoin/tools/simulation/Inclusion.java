@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the liveness of payments (consensus.md, Finality): while the network is healthy, every final payment reaches a
+ * Checks the liveness of payments (finality.md): while the network is healthy, every final payment reaches a
  * block within {@link #BLOCKS} blocks, regardless of its size and the block interval.
  */
 final class Inclusion {

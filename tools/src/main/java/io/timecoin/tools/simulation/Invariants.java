@@ -153,7 +153,7 @@ final class Invariants implements NetworkObserver {
             case Write.ReplaceCertificate(CommitCertificate certificate) -> check(certificate);
             case Act.Send(_, Message message) -> sent(node, message);
             case Write.Rebuild(long height) ->
-                    throw new Violation(node + " takes its outputs for wrong at height " + height);
+                    throw new Violation(node + " rebuilds its UTXO set at height " + height);
             case NodeReport.Halted(String reason) ->
                     throw new Violation(node + " halts: " + reason);
             case Write _, Act _, NodeEffect.Arm _, NodeEffect.Restart _, NodeEffect.Stop _ -> {}
@@ -189,7 +189,7 @@ final class Invariants implements NetworkObserver {
         require(
                 changed.orElse(membership.floorEntry(block.height() - 1).getValue())
                         .equals(membership.get(block.height())),
-                "%s counts other masternodes after height %d".formatted(node, block.height()));
+                "%s has a different membership after height %d".formatted(node, block.height()));
         check(block.certificate());
     }
 
@@ -226,7 +226,7 @@ final class Invariants implements NetworkObserver {
         Decided here = decidedAt(certificate.height());
         Decided below = decidedAt(certificate.height() - 1);
         if (!here.equals(new Decided(certificate.block(), certificate.utxo()))) {
-            throw new Violation("the certificate is of something else: " + certificate);
+            throw new Violation("the certificate does not match the decided block: " + certificate);
         }
         // Only nodes that accept the recovery record commit such a block; scenarios check that.
         if (certificate.round() == RecoveryId.ROUND) {
@@ -246,7 +246,7 @@ final class Invariants implements NetworkObserver {
             holds &= new ConsensusVerifier(context, signatures).verify(certificate) instanceof Ok;
         }
         if (!holds) {
-            throw new Violation("the certificate does not hold: " + certificate);
+            throw new Violation("the certificate is invalid: " + certificate);
         }
     }
 
@@ -304,7 +304,7 @@ final class Invariants implements NetworkObserver {
                                 .record()
                                 .filter(holds.or(record -> isBeyond(record, place)))
                                 .isPresent(),
-                node + " sends what is not on its disk: " + place);
+                node + " sends a message that it has not persisted: " + place);
     }
 
     private static boolean isBeyond(ConsensusRecord record, Place place) {

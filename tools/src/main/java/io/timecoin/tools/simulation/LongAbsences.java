@@ -74,7 +74,7 @@ final class LongAbsences {
         network.start(victim);
         network.run(Duration.ofSeconds(30));
         simulation.require(
-                victim.disk().record().equals(signed), victim + " forgets what it has signed");
+                victim.disk().record().equals(signed), victim + " loses its signing state");
 
         network.startAll();
         simulation.within(

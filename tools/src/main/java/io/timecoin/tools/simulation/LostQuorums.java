@@ -85,7 +85,7 @@ final class LostQuorums {
         List<VirtualNode> two = network.nodes().subList(0, 2);
         long head = two.getFirst().height();
         simulation.within(
-                network, SOON, () -> network.height() > head + 2, "the other three go on");
+                network, SOON, () -> network.height() > head + 2, "the other three continue");
         Survivors tooFew = new Survivors(simulation, network, two);
         RecoveryRecord record = tooFew.declare();
         simulation.require(
@@ -208,7 +208,7 @@ final class LostQuorums {
         Survivors.accept(convert, plan);
         simulation.require(
                 convert.status().readiness().reason().contains("conflicts with recovery"),
-                "a node with a conflicting block goes on");
+                "a node with a conflicting block continues");
         convert.crash();
         simulation.resetBlocks(convert);
         network.start(convert);

@@ -55,7 +55,7 @@ public final class NetworkGrowth {
     private static void awaitBlocks(VirtualNetwork network, List<Hash> txids) {
         for (int slots = 0; !network.lowest().disk().transactions().containsAll(txids); slots++) {
             if (slots > 100) {
-                throw new Violation("payments come into no block");
+                throw new Violation("payments do not reach a block");
             }
             network.run(VirtualNetwork.BLOCK_INTERVAL);
         }

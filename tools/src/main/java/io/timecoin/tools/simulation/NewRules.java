@@ -35,11 +35,11 @@ final class NewRules {
         network.startAll();
         last.take(new NodeEvent.RolloutKnown(false));
         network.run(Duration.ofSeconds(30));
-        simulation.require(haveStored(network, RuleSet.FIRST), "the rules move on without " + last);
+        simulation.require(haveStored(network, RuleSet.FIRST), "the rule set activates without " + last);
         simulation.require(network.reached(network.due() - 1), "a refused leader delays blocks");
         simulation.require(
                 network.node(2).status().rules().waitingFor().equals(List.of(last.id().toHex())),
-                "nobody says who is waited for");
+                "the status does not name the awaited masternode");
 
         Spender spender = new Spender(network, simulation.random(), true);
         spender.start();

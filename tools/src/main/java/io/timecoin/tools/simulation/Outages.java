@@ -54,7 +54,7 @@ final class Outages {
                     network,
                     Duration.ofSeconds(10 + 4L * missed),
                     () -> network.height() >= goal,
-                    "three of four go on");
+                    "three of four continue");
             network.start(late);
             simulation.within(
                     network,
@@ -197,7 +197,7 @@ final class Outages {
                         network,
                         SOON,
                         () -> network.reached(next),
-                        "blocks after the death of %s at write %d, %s"
+                        "blocks after the crash of %s at write %d, %s"
                                 .formatted(victim, point, moment));
             }
         }

@@ -82,6 +82,6 @@ final class Payments {
                 }
             }
         }
-        simulation.require(!spentBy.isEmpty(), "something became final");
+        simulation.require(!spentBy.isEmpty(), "no payment became final");
     }
 }

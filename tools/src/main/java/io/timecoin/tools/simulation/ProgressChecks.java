@@ -43,7 +43,7 @@ final class ProgressChecks {
         }
         if (still > BOUND.dividedBy(LOOK_EVERY)) {
             throw new Violation(
-                    "nothing ails the network, and %s stays at height %d"
+                    "the network is healthy, but %s stays at height %d"
                             .formatted(network.lowest(), height));
         }
         network.after(LOOK_EVERY, this::look);

@@ -54,7 +54,7 @@ final class RandomFaults {
         }
         repair(network);
         long next = network.height() + 2;
-        simulation.within(network, HEALING, () -> network.reached(next), "all go on");
+        simulation.within(network, HEALING, () -> network.reached(next), "blocks resume");
         simulation.within(
                 network,
                 HEALING.plusSeconds(network.due() - next),

@@ -341,7 +341,7 @@ final class VirtualNode {
             case Act.Dial(PeerAddress to) -> network.dial(this, to);
             case Act.Encrypt _ ->
                     throw new AssertionError(
-                            "virtual links are in the clear, and nobody offers more");
+                            "virtual links do not support encryption");
             case Act.HandshakeDone _ -> {}
             case Act.Close(ConnectionId connection, var reason, String detail) ->
                     network.links().close(connection, reason + ": " + detail);

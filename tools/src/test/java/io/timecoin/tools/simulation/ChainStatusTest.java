@@ -87,7 +87,7 @@ class ChainStatusTest {
         assertThat(late.height()).isZero();
         assertThat(late.status().readiness().ready()).isFalse();
         assertThat(late.status().readiness().reason())
-                .contains("cannot fetch block 1: its peers keep none below 20 (keepBlocks)")
+                .contains("cannot fetch block 1: its peers have pruned the blocks below 20 (keepBlocks)")
                 .contains("restore");
 
         late.crash();

@@ -195,7 +195,7 @@ class HostilePeersTest {
                 .filteredOn(NodeReport.MessageRefused.class::isInstance)
                 .singleElement()
                 .asString()
-                .contains("no masternode");
+                .contains("not a voter");
     }
 
     @Test

@@ -63,7 +63,7 @@ class OutputsRebuiltOnceTest {
                 .hasOnlyElementsOfType(NodeReport.Halted.class)
                 .contains(
                         new NodeReport.Halted(
-                                "the chain follows rules %d, and this release knows them up to %d: upgrade the node; its peers run 3.0.0"
+                                "the chain uses rule set %d, but this release supports only up to %d: upgrade the node; its peers run 3.0.0"
                                         .formatted(
                                                 RuleSet.NEWEST.number() + 1,
                                                 RuleSet.NEWEST.number())));

@@ -29,7 +29,7 @@ class PlantedFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"YES_TO_TWO, 7, are there", "NO_GOODBYE, 11, all have been stopped"})
+    @CsvSource({"DOUBLE_GRANT, 7, are there", "NO_GOODBYE, 11, all have been stopped"})
     void aMistakeInStoppingIsNoticed(ProgramFault mistake, int masternodes, String violation) {
         assertThat(firstViolation(simulation -> stopWith(simulation, mistake, masternodes)))
                 .hasValueSatisfying(sentence -> assertThat(sentence).contains(violation));

@@ -3,7 +3,7 @@ package io.timecoin.tools.simulation;
 import java.util.List;
 import java.util.Optional;
 
-/** A defect for each rule about voting seats (consensus.md, Seats). */
+/** A defect for each rule about voting seats (membership.md, Seats). */
 final class SeatDefects {
     static final List<Defect> ALL =
             List.of(
@@ -44,15 +44,15 @@ final class SeatDefects {
                             "three seats tolerate no liar"),
                     new Defect(
                             "halted time counts",
-                            "node.rules.Attendance",
+                            "node.rules.DowntimeTracker",
                             "wasHalted",
                             new Defect.Returns(false),
                             Scenario.STAGGERED_WAKING,
                             "costs a seat"),
                     new Defect(
                             "standbys are not judged by heartbeats",
-                            "node.core.SeatWatch",
-                            "blockCame",
+                            "node.core.rules.SeatMonitor",
+                            "blockCommitted",
                             new Defect.CallReturns("lastHeard", Optional.empty()),
                             Scenario.EIGHT_DAYS,
                             "sends heartbeats and is deregistered"),
@@ -80,7 +80,7 @@ final class SeatDefects {
                     new Defect(
                             "newcomers cannot hand locks on",
                             "node.finality.handover.Reporters",
-                            "mayHandOn",
+                            "mayForwardLocks",
                             new Defect.Returns(false),
                             Scenario.NEWCOMER_HANDS_LOCKS_ON,
                             "a payment is final with"),

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
                 "has(self.join) == has(oldSelf.join) && (!has(self.join) || self.join.genesisHash == oldSelf.join.genesisHash)",
         fieldPath = ".join",
         message =
-                "the chain of a network cannot change: make another network to join another chain")
+                "the chain of a network cannot change: create another network to join another chain")
 @ValidationRule(
         value =
                 "duration(self.blockInterval.replace(' ', '')) >= duration('1s') && duration(self.blockInterval.replace(' ', '')) <= duration('1h')",

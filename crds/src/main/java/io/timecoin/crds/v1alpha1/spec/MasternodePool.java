@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
                 "!has(self.volumes) || !self.volumes.exists(v, v.name in ['data', 'genesis', 'key', 'peers', 'settings', 'tmp'])",
         fieldPath = ".volumes",
         message =
-                "data, genesis, key, peers, settings and tmp are volumes of the node itself: name yours otherwise")
+                "data, genesis, key, peers, settings and tmp are reserved volume names: choose another name")
 @ValidationRule(
         value = "!has(self.initContainers) || !self.initContainers.exists(c, c.name == 'node')",
         fieldPath = ".initContainers",
-        message = "node is the container of the masternode itself: name yours otherwise")
+        message = "node is a reserved container name: choose another name")
 public record MasternodePool(
         @JsonPropertyDescription(
                         "Name of the pool, unique in the network. Its masternodes are named <network>-<name>-<ordinal>.")

@@ -82,7 +82,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.rpc.service.perMasternode) || !self.rpc.service.perMasternode",
         fieldPath = ".rpc.service.perMasternode",
-        message = "perMasternode is for p2p.service: any masternode answers calls")
+        message = "perMasternode is for p2p.service: any masternode can serve RPC")
 @ValidationRule(
         value = "!has(self.p2p.tls)",
         fieldPath = ".p2p.tls",
@@ -91,7 +91,7 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.restore) || !self.restore.rewind || !has(self.chain.join)",
         fieldPath = ".restore.rewind",
         message =
-                "a chain that was joined goes on with the masternodes of others: set rewind to false")
+                "a joined chain continues with the masternodes of other owners: set rewind to false")
 @ValidationRule(
         value = "!has(oldSelf.recovery) || !has(oldSelf.recovery.accepted)  || has(self.recovery)",
         fieldPath = ".recovery",

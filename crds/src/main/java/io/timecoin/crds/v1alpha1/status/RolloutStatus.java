@@ -49,7 +49,7 @@ public record RolloutStatus(
                 @Nullable Instant pausedAt,
         @JsonPropertyDescription("When the rollout ended.") @SchemaFrom(type = String.class)
                 @Nullable Instant completedAt,
-        @JsonPropertyDescription("When the nodes were last told that the rollout is complete.")
+        @JsonPropertyDescription("When the nodes were last notified that the rollout is complete.")
                 @SchemaFrom(type = String.class)
                 @Nullable Instant finalizedAt,
         @JsonPropertyDescription("Summary of the rollout, such as wave 2/4.")

@@ -17,7 +17,7 @@ public record StandbyStatus(
         @JsonPropertyDescription("Whether this network's nodes see it follow the chain.")
                 boolean live,
         @JsonPropertyDescription("Whether this network endorses it.") boolean endorsed,
-        @JsonPropertyDescription("Whether it lost its seat for silence.") boolean unseated) {
+        @JsonPropertyDescription("Whether it lost its seat for inactivity.") boolean unseated) {
 
     public StandbyStatus {
         requireNonNull(nodeId, "status.chain.seats.waiting.nodeId");

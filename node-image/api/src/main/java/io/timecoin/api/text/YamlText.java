@@ -61,7 +61,7 @@ public final class YamlText {
             throw new IllegalArgumentException(
                     place(mark)
                             + (isIndentedByTab(unfenced, mark.getLine())
-                                    ? "a tab in the indentation: write blanks there"
+                                    ? "a tab in the indentation: use spaces"
                                     : e.getProblem()),
                     e);
         } catch (YAMLException e) {
@@ -92,7 +92,7 @@ public final class YamlText {
         if (control.find()) {
             String before = text.substring(0, control.start());
             throw new IllegalArgumentException(
-                    "line %d, column %d: the control character U+%04X cannot stand in a text"
+                    "line %d, column %d: the control character U+%04X is not allowed"
                             .formatted(
                                     before.chars().filter(c -> c == '\n').count() + 1,
                                     before.length() - before.lastIndexOf('\n'),

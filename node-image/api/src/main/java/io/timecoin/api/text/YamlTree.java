@@ -48,7 +48,7 @@ final class YamlTree {
                     case MappingNode fields -> object(fields);
                     case SequenceNode items -> array(items);
                     case ScalarNode scalar -> scalar(scalar);
-                    default -> throw refused(node, "neither a value, nor a list, nor keys");
+                    default -> throw refused(node, "not a scalar, a list or a mapping");
                 };
         open.remove(node);
         return tree;
@@ -64,10 +64,10 @@ final class YamlTree {
         ObjectNode object = NODES.objectNode();
         for (NodeTuple field : fields.getValue()) {
             if (!(field.getKeyNode() instanceof ScalarNode key)) {
-                throw refused(field.getKeyNode(), "a key is one word");
+                throw refused(field.getKeyNode(), "a key must be a scalar");
             }
             if (object.has(key.getValue())) {
-                throw refused(key, "the key " + key.getValue() + " stands there twice");
+                throw refused(key, "the key " + key.getValue() + " appears twice");
             }
             object.set(key.getValue(), of(field.getValueNode()));
         }

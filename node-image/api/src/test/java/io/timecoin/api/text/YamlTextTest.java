@@ -90,12 +90,12 @@ class YamlTextTest {
                     a: *b                 | line 1, column 4: found undefined alias b
                     a: &a [*a]            | line 1, column 4: this value holds an alias of itself
                     a: {<<: b}            | line 1, column 11: Expected mapping node or an anchor referencing mapping
-                    a: 1\\nb: 2\\na: 3     | line 3, column 1: the key a stands there twice
-                    [a]: 1                | line 1, column 1: a key is one word
-                    a: 1\\n\\tb: 2        | line 2, column 1: a tab in the indentation: write blanks there
-                    a:\\n\\tb: 2          | line 2, column 1: a tab in the indentation: write blanks there
+                    a: 1\\nb: 2\\na: 3     | line 3, column 1: the key a appears twice
+                    [a]: 1                | line 1, column 1: a key must be a scalar
+                    a: 1\\n\\tb: 2        | line 2, column 1: a tab in the indentation: use spaces
+                    a:\\n\\tb: 2          | line 2, column 1: a tab in the indentation: use spaces
                     a: [                  | line 1, column 5: expected the node content, but found '<stream end>'
-                    a: 1\\nb: x\\u0001     | line 2, column 5: the control character U+0001 cannot stand in a text
+                    a: 1\\nb: x\\u0001     | line 2, column 5: the control character U+0001 is not allowed
                     """)
     void whatIsNoYamlIsToldWithItsPlaceAndCause(String text, String message) {
         assertThatThrownBy(() ->

@@ -94,7 +94,7 @@ final class ConsensusRecordCodec {
     private static <T> Optional<T> optional(BincodeReader in, Supplier<T> element) {
         List<T> elements = in.list(LEAST_ELEMENT_BYTES, element);
         if (elements.size() > 1) {
-            throw in.malformed("more than one of what there is once");
+            throw in.malformed("an optional field has more than one value");
         }
         return elements.stream().findFirst();
     }

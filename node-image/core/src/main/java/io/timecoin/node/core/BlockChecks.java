@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * Validates blocks for consensus. A block waits until this node has a finality certificate for each of its transactions
- * (consensus.md, Finality), unless a quorum has committed the block and so has seen the certificates.
+ * (finality.md), unless a quorum has committed the block and so has seen the certificates.
  */
 final class BlockChecks {
     /**

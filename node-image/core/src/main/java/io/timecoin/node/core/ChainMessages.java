@@ -65,7 +65,7 @@ record ChainMessages(
         } else {
             step.add(
                     new NodeReport.MessageRefused(
-                            from, message.name() + " of a peer that is no masternode"));
+                            from, message.name() + " from a peer that is not a voter"));
         }
     }
 

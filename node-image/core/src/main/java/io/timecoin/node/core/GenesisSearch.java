@@ -74,7 +74,7 @@ public final class GenesisSearch {
             try {
                 take(from, Genesis.parse(text.settings()));
             } catch (IllegalArgumentException e) {
-                step.add(new NodeReport.MessageRefused(from, "no genesis: " + e.getMessage()));
+                step.add(new NodeReport.MessageRefused(from, "invalid genesis: " + e.getMessage()));
             }
         }
     }

@@ -344,7 +344,7 @@ final class HeightDriver {
             halt("a decided block cannot be committed: " + reason);
             return;
         }
-        halted = Optional.of("its outputs are wrong and are made anew from the blocks: " + reason);
+        halted = Optional.of("its UTXO set is corrupt and is being rebuilt from the blocks: " + reason);
         step.add(new NodeReport.OutputsDiffer(block.height(), reason));
         step.add(new Write.Rebuild(block.height()));
         step.add(new NodeEffect.Restart());

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides whether payments may have more than 25 ancestors in the mempool (consensus.md, Finality). Release 1.0.0 refuses
+ * Decides whether payments may have more than 25 ancestors in the mempool (finality.md). Release 1.0.0 refuses
  * such a payment even if it is final, so none may exist while a masternode runs that release or can be rolled back to it.
  */
 final class LongChains {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Records when each voter was last seen to vote, approve or send a heartbeat. This is a local view: block validity
- * never depends on it (consensus.md, Membership).
+ * never depends on it (membership.md).
  */
 final class MemberActivity {
     /** A voter that is silent for longer is not active (api.md, Status). */

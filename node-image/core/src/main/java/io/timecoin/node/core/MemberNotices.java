@@ -98,7 +98,7 @@ final class MemberNotices {
         if (isNews && !notice.holds(chain.chainId(), signatures)) {
             step.add(
                     new NodeReport.MessageRefused(
-                            from, "the notice of " + notice.author() + " is not signed by it"));
+                            from, "the notice of " + notice.author() + " has an invalid signature"));
             return false;
         }
         heard.put(notice.author(), new Heard(notice, step.now()));

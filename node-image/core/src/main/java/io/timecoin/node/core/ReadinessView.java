@@ -98,7 +98,7 @@ final class ReadinessView {
                 ? Optional.of(
                         "shares its key with another process, as "
                                 + witnesses
-                                + " masternodes say: stop one of the two")
+                                + " masternodes report: stop one of the two")
                 : Optional.empty();
     }
 
@@ -122,13 +122,13 @@ final class ReadinessView {
         OptionalLong left = sync.lowestLeft();
         if (left.isPresent()) {
             return Optional.of(
-                    "cannot fetch block %d: its peers keep none below %d (keepBlocks). Give it the data of one of them"
+                    "cannot fetch block %d: its peers have pruned the blocks below %d (keepBlocks). Copy the data of one of them"
                                     .formatted(chain.height() + 1, left.getAsLong())
-                            + " (time-node backup there, restore here), or a peer that keeps all");
+                            + " (time-node backup there, restore here), or add an unpruned peer");
         }
         return Optional.of(
                 sync.isAsking()
-                        ? "has just started and asks its peers how far their chains go"
+                        ? "has just started and is requesting the heights of its peers"
                         : "has not caught up with its peers: it has height %d of %d"
                                 .formatted(chain.height(), sync.target()));
     }
@@ -137,7 +137,7 @@ final class ReadinessView {
         OptionalLong through = driver.abstention().silentThrough();
         return chain.members().contains(own) && through.isPresent()
                 ? Optional.of(
-                        "lacks the record of what its key has signed, and signs again after height "
+                        "has no current signing record, and signs again after height "
                                 + through.getAsLong())
                 : Optional.empty();
     }
@@ -159,6 +159,6 @@ final class ReadinessView {
     private String follows() {
         return chain.membership().standby(own).isPresent()
                 ? "follows the chain as a standby: it is registered and has no voting seat"
-                : "follows the chain: its key is no masternode's";
+                : "follows the chain: its key is not registered as a masternode";
     }
 }

@@ -141,7 +141,7 @@ final class RulesDriver {
                         .sorted()
                         .collect(Collectors.joining(", "));
         return Optional.of(
-                "the chain follows rules %d, and this release knows them up to %d: upgrade the node%s"
+                "the chain uses rule set %d, but this release supports only up to %d: upgrade the node%s"
                         .formatted(
                                 number,
                                 RuleSet.NEWEST.number(),

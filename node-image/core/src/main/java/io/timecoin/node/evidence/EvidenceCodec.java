@@ -84,7 +84,7 @@ final class EvidenceCodec {
         try {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {
-            throw in.malformed(name + " is no " + type.getSimpleName());
+            throw in.malformed(name + " is not a valid " + type.getSimpleName());
         }
     }
 

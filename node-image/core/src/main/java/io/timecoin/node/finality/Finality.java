@@ -46,7 +46,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * State machine that finalizes transactions before they are in a block (consensus.md, Finality). Each masternode
+ * State machine that finalizes transactions before they are in a block (finality.md). Each masternode
  * approves at most one transaction per output, ever, and a quorum of approvals is a certificate. Any two quorums share
  * an honest masternode, so no output has two certificates, and blocks contain only certified transactions.
  *

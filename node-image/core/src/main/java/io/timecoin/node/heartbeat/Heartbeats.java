@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Tracks the heartbeats of voters and their attestations (protocol.md, Heartbeats; consensus.md, Membership). Each
+ * Tracks the heartbeats of voters and their attestations (protocol.md, Heartbeats; membership.md). Each
  * voter signs a heartbeat every interval, witnesses attest it, and enough attestations verify it. The result is for
  * monitoring only: the voter set follows from blocks alone.
  *

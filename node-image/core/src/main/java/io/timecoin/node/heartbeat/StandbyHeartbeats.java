@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Tracks the heartbeats of standbys, by which voters seat them or deregister absent ones (consensus.md, Membership). A
+ * Tracks the heartbeats of standbys, by which voters seat them or deregister absent ones (membership.md). A
  * standby signs one only while it is synced. It is not attested, so it costs a voter one signature check.
  *
  * <p>Voters hear every standby. Other nodes hear only those that they are connected to. Nothing is stored.

@@ -72,7 +72,7 @@ final class HandshakeRules {
     private static Refused notEncrypted() {
         return new Refused(
                 CloseReason.ENCRYPTION_REQUIRED,
-                "p2p.encryption is required here, and the peer has it off, is of an older version or a"
+                "p2p.encryption is required here, but the peer has disabled it, is an older version or is a"
                         + " reference node");
     }
 
@@ -183,7 +183,7 @@ final class HandshakeRules {
         if (!hello.genesis().equals(local.genesis())) {
             return new Refused(
                     CloseReason.WRONG_GENESIS,
-                    "genesis %s, here %s".formatted(hello.genesis(), local.genesis()));
+                    "genesis %s, expected %s".formatted(hello.genesis(), local.genesis()));
         }
         if (hello.publicKey().equals(local.signer().publicKey())) {
             return new Refused(CloseReason.SELF_CONNECTION, "the peer has this node's own key");
@@ -194,6 +194,6 @@ final class HandshakeRules {
     private HandshakeResult wrongNetwork(Handshake handshake) {
         return new Refused(
                 CloseReason.WRONG_NETWORK,
-                "network \"%s\", here \"%s\"".formatted(handshake.network(), local.network()));
+                "network \"%s\", expected \"%s\"".formatted(handshake.network(), local.network()));
     }
 }

@@ -243,7 +243,7 @@ final class Handshakes {
                                 "the peer at this learned address is connected already")
                         : new Refused(
                                 CloseReason.NO_SLOT,
-                                "this node has peers enough, and looks for masternodes"));
+                                "this node has enough peers and needs only voters"));
     }
 
     private void settle(Session session, Refused why, Instant now) {
@@ -276,6 +276,6 @@ final class Handshakes {
     }
 
     private static Refused noRoom() {
-        return new Refused(CloseReason.NO_SLOT, "no handshake before all slots were taken");
+        return new Refused(CloseReason.NO_SLOT, "all slots were taken before the handshake completed");
     }
 }

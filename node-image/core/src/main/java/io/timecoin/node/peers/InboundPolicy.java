@@ -58,7 +58,7 @@ final class InboundPolicy {
                         ? banned(host)
                         : new Refused(
                                 CloseReason.NO_SLOT,
-                                unproven + " unproven connections of " + host));
+                                unproven + " handshakes in progress from " + host));
     }
 
     /** Returns the oldest inbound connection still in its handshake, to evict it if all slots are taken. */
@@ -84,7 +84,7 @@ final class InboundPolicy {
                 session -> session != proven && session.isProven() && !isMember(session);
         if (count(sessions, stranger.and(session -> isOf(host, session)))
                 >= settings.slots().strangersPerAddress()) {
-            return Optional.of(new Refused(CloseReason.NO_SLOT, "too many connections of " + host));
+            return Optional.of(new Refused(CloseReason.NO_SLOT, "too many connections from " + host));
         }
         if (count(sessions, stranger) >= strangerSlots()) {
             return Optional.of(

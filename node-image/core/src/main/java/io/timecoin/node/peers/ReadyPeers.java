@@ -169,7 +169,7 @@ final class ReadyPeers {
     private void discard(Session session, CloseReason reason) {
         sessions.remove(session);
         context.counts().closed(reason);
-        out.add(new PeerEffect.Close(session.id, reason, "another connection of the pair stays"));
+        out.add(new PeerEffect.Close(session.id, reason, "another connection to this peer is kept"));
     }
 
     private void settle(Session session, CloseReason reason, String detail, Instant now) {

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Tracks one node's role in recoveries (consensus.md, Recovery): the records that it accepts and, as a survivor, its
+ * Tracks one node's role in recoveries (recovery.md): the records that it accepts and, as a survivor, its
  * statement and signed record. Every state change is persisted before the response that depends on it.
  */
 public final class RecoveryTracker {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * Tracks how long each masternode has been silent. Only time in which this node runs and blocks are committed counts:
- * during a halt, hibernation or partition, silence says nothing about a masternode (consensus.md, Seats).
+ * during a halt, hibernation or partition, silence says nothing about a masternode (membership.md, Seats).
  */
 public final class Attendance {
     /** Silences are persisted this many times per {@link RuleSettings#awayAfter}; a restart loses the rest. */

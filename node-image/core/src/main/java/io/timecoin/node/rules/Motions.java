@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which rule set and seat changes a voter supports at a height, from its own view (consensus.md, Seats).
+ * Decides which rule set and seat changes a voter supports at a height, from its own view (membership.md, Seats).
  *
  * @param voters all voters of the height, including this one
  * @param tookOver whether this voter has completed its lock handover

@@ -1,4 +1,4 @@
-/** Decides when a voter supports the next rule set, or a change of seats (consensus.md, Rules). */
+/** Decides when a voter supports the next rule set, or a change of seats (rule-sets.md). */
 @NullMarked
 package io.timecoin.node.rules;
 

@@ -140,7 +140,7 @@ public final class Backfill {
     private Optional<String> refusal(CertifiedBlock block) {
         return block.block().hash().equals(below)
                 ? fault.apply(block)
-                : Optional.of("block " + block.height() + " is not the one below " + lowest);
+                : Optional.of("block " + block.height() + " is not the parent of block " + lowest);
     }
 
     /** Handles a request timeout. */

@@ -12,7 +12,7 @@ import io.timecoin.node.crypto.Hash;
 public record Checkpoint(long height, Hash hash) {
     public Checkpoint {
         if (height < 1) {
-            throw new IllegalArgumentException("the trusted height is 1 or more");
+            throw new IllegalArgumentException("the trusted height must be at least 1");
         }
     }
 

@@ -66,7 +66,7 @@ final class JsonTypes {
             @Override
             public String read(JsonParser in) throws IOException {
                 if (in.currentToken() != JsonToken.VALUE_STRING) {
-                    throw JsonRefusal.badField(in, "a text is needed here");
+                    throw JsonRefusal.badField(in, "a string is needed here");
                 }
                 return requireText(in, in.getText(), limit);
             }
@@ -212,7 +212,7 @@ final class JsonTypes {
     private static PublicKey curvePoint(Bytes bytes) {
         PublicKey key = new PublicKey(bytes);
         if (!PublicKeys.isCurvePoint(key)) {
-            throw new IllegalArgumentException("the public key is no point of the curve");
+            throw new IllegalArgumentException("the public key is not a point on the curve");
         }
         return key;
     }

@@ -34,7 +34,7 @@ public record NodeHello(
         capabilities = List.copyOf(capabilities);
         if (nonce.length() != NONCE_LENGTH) {
             throw new IllegalArgumentException(
-                    "a nonce has " + NONCE_LENGTH + " bytes, not " + nonce.length());
+                    "a nonce must have " + NONCE_LENGTH + " bytes, not " + nonce.length());
         }
     }
 

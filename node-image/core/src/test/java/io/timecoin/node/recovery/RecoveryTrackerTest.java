@@ -258,7 +258,7 @@ class RecoveryTrackerTest {
         first.node().sign(alone, true);
 
         assertThatThrownBy(() -> record(first.declare(2), second.declare(2)).plan(genesis, keys))
-                .hasMessageContaining("gave up one of these survivors");
+                .hasMessageContaining("excludes one of these survivors");
     }
 
     @Test

@@ -137,7 +137,7 @@ class BackfillTest {
         backfill.advance(HEAD, effects);
 
         assertThat(kept()).isEmpty();
-        assertThat(effects).contains(new Blame(FIRST, "block 299 is not the one below 300"));
+        assertThat(effects).contains(new Blame(FIRST, "block 299 is not the parent of block 300"));
         assertThat(effects)
                 .anySatisfy(effect ->
                         assertThat(effect)

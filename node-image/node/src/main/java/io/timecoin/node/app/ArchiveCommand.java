@@ -54,7 +54,7 @@ final class ArchiveCommand implements Callable<Integer> {
                                 mirror.setup().identity(),
                                 Instant.now(),
                                 keep);
-        spec.commandLine().getOut().println(made + ": a good copy up to height " + height);
+        spec.commandLine().getOut().println(made + ": verified backup up to height " + height);
         return NodeExitCode.STOPPED;
     }
 }

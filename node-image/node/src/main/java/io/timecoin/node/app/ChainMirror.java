@@ -73,7 +73,7 @@ record ChainMirror(NodeSetup setup) {
             }
             return last.get();
         } catch (ExecutionException e) {
-            throw new IOException("the node ended before it had the chain; run this again", e);
+            throw new IOException("the node stopped before it had synced; run the command again", e);
         }
     }
 
@@ -105,7 +105,7 @@ record ChainMirror(NodeSetup setup) {
                 if (System.nanoTime() - end > 0) {
                     throw busy;
                 }
-                LOG.debug("asks again: {}", busy.getMessage());
+                LOG.debug("retrying the status query: {}", busy.getMessage());
                 Thread.sleep(LOOK_EVERY);
             }
         }

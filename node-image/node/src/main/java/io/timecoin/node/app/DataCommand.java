@@ -59,7 +59,7 @@ abstract class DataCommand implements Callable<Integer> {
         @Override
         String work(NodeSetup setup, Path directory) {
             long blocks = Backup.create(directory, target, setup.identity());
-            return target + ": a good copy of " + blocks + " blocks";
+            return target + ": verified backup of " + blocks + " blocks";
         }
     }
 
@@ -110,9 +110,9 @@ abstract class DataCommand implements Callable<Integer> {
             }
             if (rewind) {
                 long height = Backup.rewind(directory, setup.identity());
-                told.append("; the chain goes on from height ").append(height);
+                told.append("; the chain continues from height ").append(height);
             }
-            aside.ifPresent(old -> told.append("; the old data are in ").append(old));
+            aside.ifPresent(old -> told.append("; the old data is in ").append(old));
             return told.toString();
         }
     }
@@ -163,7 +163,7 @@ abstract class DataCommand implements Callable<Integer> {
         @Override
         String work(NodeSetup setup, Path directory) {
             Path aside = ChainStore.reset(directory, setup.identity(), votes.areForgotten());
-            return "the old data are in " + aside + "; the next start begins anew";
+            return "the old data is in " + aside + "; the next start syncs from scratch";
         }
     }
 

@@ -22,7 +22,7 @@ final class Durations {
     static Duration parse(String text) {
         if (!FORM.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a length of time such as 600ms, 10s, 1m30s or 1h");
+                    "\"" + text + "\" is not a duration such as 600ms, 10s, 1m30s or 1h");
         }
         Duration length =
                 PART.matcher(text)

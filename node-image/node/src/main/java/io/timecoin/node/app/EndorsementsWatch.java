@@ -41,7 +41,7 @@ final class EndorsementsWatch {
             file.readIfChanged().ifPresent(this::tell);
         } catch (BadConfiguration e) {
             LOG.warn(
-                    "the list of endorsements cannot be used, the earlier one stays: {}",
+                    "cannot load the endorsements file; keeping the previous list: {}",
                     e.getMessage());
         }
     }

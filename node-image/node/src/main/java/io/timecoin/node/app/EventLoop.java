@@ -85,7 +85,7 @@ final class EventLoop {
         try {
             return task.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the question failed", e.getCause());
+            throw new IllegalStateException("the query failed", e.getCause());
         } finally {
             task.cancel(false);
         }

@@ -46,9 +46,9 @@ final class GenesisFetch {
             KnownGenesis.keep(config, genesis);
         } catch (IOException e) {
             throw new BadConfiguration(
-                    "the genesis cannot be kept in dataDir: " + FileErrors.describe(e));
+                    "the genesis cannot be written to dataDir: " + FileErrors.describe(e));
         }
-        LOG.atInfo().addKeyValue("network", genesis.network()).log("the genesis is here");
+        LOG.atInfo().addKeyValue("network", genesis.network()).log("genesis received");
     }
 
     private static Genesis ask(NodeConfig config, SetupFiles files, Hash wanted, LoopClock clock)

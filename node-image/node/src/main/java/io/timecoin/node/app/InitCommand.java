@@ -123,7 +123,7 @@ final class InitCommand implements Callable<Integer> {
                 questions.ask(
                         out,
                         join.or(() -> genesis),
-                        "Line of the network to join, or a file with its genesis",
+                        "Join string of the network, or its genesis file",
                         "");
         boolean isFile = join.isEmpty() && (genesis.isPresent() || !JoinLine.isIn(known));
         Optional<JoinLine> line =
@@ -135,17 +135,17 @@ final class InitCommand implements Callable<Integer> {
                     questions.ask(
                             out,
                             Optional.empty(),
-                            "A node of the network to begin with, host:port",
+                            "Bootstrap peer, host:port",
                             ""));
         }
         String called = questions.ask(out, name, "Name of this node", hostName());
         String reached =
                 questions.ask(
-                        out, advertise, "Where other nodes reach it, host:port, if they can", "");
+                        out, advertise, "Public address of this node, host:port, if any", "");
         if (known.isEmpty()) {
             problems.add(
                     "--join",
-                    "is missing; any node of the network tells the line: time-cli get-join-line");
+                    "is missing; get the join string from any node: time-cli get-join-line");
         }
         List<PeerAddress> addresses =
                 all.stream().flatMap(text -> address(problems, "--peer", text).stream()).toList();
@@ -164,7 +164,7 @@ final class InitCommand implements Callable<Integer> {
         NetworkType type = ConfigReader.network(line.network());
         if (wanted.filter(other -> other != type).isPresent()) {
             throw new BadConfiguration(
-                    "--join: is the line of a %s; leave --network out"
+                    "--join: is the join string of a %s; omit --network"
                             .formatted(NodeConfig.nameOf(type)));
         }
         return new NewNode.Chain.Joined(type, line);
@@ -203,7 +203,7 @@ final class InitCommand implements Callable<Integer> {
                 .getOut()
                 .printf(
                         """
-                        %s and %s are written. The key is this masternode: keep a copy of it in a safe place.
+                        Wrote %s and %s. The key is this masternode's identity: back it up in a safe place.
 
                         Start the node:
                             %s

@@ -57,7 +57,7 @@ public final class KeyFile {
         } catch (NoSuchFileException e) {
             throw new BadConfiguration(
                     file
-                            + ": there is no such key file; set keyFile, or make one with"
+                            + ": there is no such key file; set keyFile, or create one with"
                             + " `time-node keys generate "
                             + file
                             + "`");

@@ -39,7 +39,7 @@ final class KnownGenesis {
         Genesis genesis = read(config.genesisFile());
         if (!genesis.hash().equals(hash)) {
             throw new BadConfiguration(
-                    "%s: is the genesis %s, and genesisHash names %s. Delete the file, and the node asks its peers for the one that is named"
+                    "%s: is the genesis %s, and genesisHash names %s. Delete the file so that the node fetches that genesis from its peers"
                             .formatted(config.genesisFile(), genesis.hash(), hash));
         }
         return Optional.of(genesis);

@@ -82,7 +82,7 @@ record NewNode(Path directory, Path data) {
     void requireFree() throws BadConfiguration {
         if (Files.exists(configuration())) {
             throw new BadConfiguration(
-                    "%s: exists already; `time-node config check --config %s` tells what it means"
+                    "%s: exists already; `time-node config check --config %s` validates it"
                             .formatted(configuration(), configuration()));
         }
     }

@@ -42,7 +42,7 @@ final class PeerEntries {
             Optional<ConfiguredPeer> entry = entry(list.get(i), at, problems);
             entry.flatMap(ConfiguredPeer::id)
                     .filter(id -> !ids.add(id))
-                    .ifPresent(id -> problems.add(at, "the id " + id + " stands there twice"));
+                    .ifPresent(id -> problems.add(at, "the id " + id + " is listed twice"));
             entry.ifPresent(entries::add);
         }
         return entries;

@@ -49,7 +49,7 @@ final class PeersWatch implements AutoCloseable {
             file.readIfChanged().ifPresent(this::tell);
             advertised.readIfChanged().ifPresent(this::advertise);
         } catch (BadConfiguration e) {
-            LOG.warn("the list of peers cannot be used, the earlier one stays: {}", e.getMessage());
+            LOG.warn("cannot load the peers file; keeping the previous list: {}", e.getMessage());
         }
     }
 

@@ -115,10 +115,10 @@ final class RunCommand implements Callable<Integer> {
             while (!network.isOurs()) {
                 Thread.sleep(LOOK_UP_EVERY);
             }
-            LOG.info("no peer has a name any more: the network was deleted, and nobody waits");
+            LOG.info("no peer name resolves: the network was deleted; stopping immediately");
             deleted.set(true);
         } catch (BadConfiguration e) {
-            LOG.warn("whether the network was deleted is not known: {}", e.getMessage());
+            LOG.warn("cannot determine whether the network was deleted: {}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

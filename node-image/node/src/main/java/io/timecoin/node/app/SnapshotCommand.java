@@ -98,7 +98,7 @@ final class SnapshotCommand {
             return directory
                     + ": "
                     + describe(restored.summary())
-                    + restored.aside().map(aside -> "; the old data are in " + aside).orElse("");
+                    + restored.aside().map(aside -> "; the old data is in " + aside).orElse("");
         }
     }
 }

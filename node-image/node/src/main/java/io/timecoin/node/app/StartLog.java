@@ -52,14 +52,14 @@ final class StartLog {
                         LOG.atWarn()
                                 .addKeyValue("keepBlocks", kept)
                                 .log(
-                                        "this node forgets old blocks: where all nodes do, a new"
-                                                + " one can only begin with a backup or snapshot;"
-                                                + " let one keep all"));
+                                        "this node prunes old blocks: if all nodes do, a new"
+                                                + " node can only start from a backup or snapshot;"
+                                                + " keep at least one node unpruned"));
         if (!setup.genesis().memberSet().contains(setup.signer().publicKey())) {
             LOG.atWarn()
                     .addKeyValue("publicKey", setup.signer().publicKey())
                     .log(
-                            "this key is no masternode of the network: the node follows the chain only");
+                            "this key is not in the genesis: the node only follows the chain unless the key is registered");
         }
     }
 

@@ -36,9 +36,9 @@ final class StopCommand implements Callable<Integer> {
                 DirectoryLock.user(dataDir)
                         .orElseThrow(() ->
                                 new IOException(
-                                        "no node works with "
+                                        "no running node uses "
                                                 + dataDir
-                                                + ": it has stopped, or its configuration is another"));
+                                                + ": it has stopped, or it has a different configuration"));
         if (now) {
             new StopNow(dataDir).ask();
         }

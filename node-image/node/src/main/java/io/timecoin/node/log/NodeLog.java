@@ -97,7 +97,7 @@ public final class NodeLog {
                             .with("reason", differ.reason())
                             .say(
                                     "the outputs here are not those that the masternodes certified:"
-                                            + " making them anew from the blocks, and signing nothing"
+                                            + " rebuilding it from the blocks, and signing nothing"
                                             + " meanwhile");
             case Halted halted ->
                     Line.at(Level.ERROR, CONSENSUS)
@@ -107,8 +107,8 @@ public final class NodeLog {
                     Line.at(Level.INFO, CONSENSUS)
                             .with("lacking", lacking)
                             .say(
-                                    "told to stop: waiting until the other masternodes can spare this"
-                                            + " one. time-node stop --now does not wait");
+                                    "shutdown requested: waiting until the quorum can tolerate losing this"
+                                            + " node. time-node stop --now does not wait");
             case Stops(StopReason reason) ->
                     Line.at(Level.INFO, CONSENSUS).with("because", reason).say("stopping");
         }

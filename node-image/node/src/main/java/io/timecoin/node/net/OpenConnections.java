@@ -95,7 +95,7 @@ final class OpenConnections {
                 find(id).ifPresent(greatest ->
                         greatest.drop(
                                 reason,
-                                "%s of all peers exceed %d bytes, and this one has most"
+                                "%s of all peers exceed %d bytes, and this peer holds the most"
                                         .formatted(what, max)));
     }
 

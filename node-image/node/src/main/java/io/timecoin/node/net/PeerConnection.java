@@ -156,7 +156,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (lines.unfinishedBytes() > 0) {
-            drop(DropReason.NOT_ENCRYPTED, "the peer spoke before the connection was encrypted");
+            drop(DropReason.NOT_ENCRYPTED, "the peer sent data before the connection was encrypted");
             return;
         }
         lastInTheClear.ifPresent(queue::write);

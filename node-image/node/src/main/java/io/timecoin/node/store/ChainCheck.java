@@ -37,7 +37,7 @@ record ChainCheck(Path directory, ChainStore store) {
 
     private void checkOutputs(UtxoAccumulator expected) {
         if (!store.money().accumulator().equals(expected)) {
-            throw StoreRefused.corrupt(directory, "the outputs are not those of the head");
+            throw StoreRefused.corrupt(directory, "the UTXO set does not match the head");
         }
     }
 
@@ -65,7 +65,7 @@ record ChainCheck(Path directory, ChainStore store) {
         if (head.get().height() > 0
                 && !block.certificate().utxo().equals(head.get().utxo().digest())) {
             throw StoreRefused.corrupt(
-                    directory, "the UTXO accumulator is not the one of the head's certificate");
+                    directory, "the UTXO accumulator does not match the head's certificate");
         }
     }
 }

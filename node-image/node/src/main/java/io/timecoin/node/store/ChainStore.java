@@ -321,7 +321,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         if (lowest() > 1) {
             throw StoreRefused.corrupt(
                     directory,
-                    "its outputs cannot be made anew: blocks below %d were forgotten"
+                    "cannot rebuild the UTXO set: blocks below %d are pruned"
                             .formatted(lowest()));
         }
         backlog.catchUp();
@@ -388,7 +388,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                 || certificate.height() != height
                 || !certificate.block().equals(block.block().hash())) {
             throw StoreRefused.corrupt(
-                    directory, "block " + height + " and its certificate do not belong together");
+                    directory, "block " + height + " does not match its certificate");
         }
         return block;
     }

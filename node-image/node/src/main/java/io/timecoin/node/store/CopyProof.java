@@ -58,7 +58,7 @@ public record CopyProof(
         Membership found = copy.load().membership().orElse(Membership.genesis(genesis.memberSet()));
         if (!found.equals(members.members())) {
             throw StoreRefused.unproven(
-                    directory, head.height(), "its masternodes are not those that blocks lead to");
+                    directory, head.height(), "its membership does not match its blocks");
         }
     }
 

@@ -13,7 +13,7 @@ public final class FileErrors {
     public static String describe(IOException error) {
         return switch (error) {
             case AccessDeniedException denied -> "no permission for " + denied.getFile();
-            case FileAlreadyExistsException exists -> exists.getFile() + " is in the way";
+            case FileAlreadyExistsException exists -> exists.getFile() + " already exists";
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
             default -> String.valueOf(error.getMessage());
         };

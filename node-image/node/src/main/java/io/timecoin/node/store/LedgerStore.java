@@ -147,7 +147,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 StoreCodec.decode(
                         directory, () -> "output " + row.key(), row.value(), Bincode::decodeUtxo);
         if (!Bincode.encode(output.outpoint()).equals(row.key())) {
-            throw StoreRefused.corrupt(directory, "output " + row.key() + " is another one");
+            throw StoreRefused.corrupt(directory, "output " + row.key() + " is stored under the wrong key");
         }
         return output;
     }

@@ -107,7 +107,7 @@ final class Rebuild {
                         .orElseThrow(() ->
                                 StoreRefused.corrupt(
                                         directory,
-                                        "block " + block.height() + " spends what is not there"));
+                                        "block " + block.height() + " spends an output that does not exist"));
         unspent.apply(changes);
         accumulator = accumulator.apply(changes);
         Hash expected = certified.certificate().utxo();

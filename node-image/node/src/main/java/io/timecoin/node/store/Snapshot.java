@@ -193,7 +193,7 @@ public final class Snapshot {
             }
             if (in.number(Long.MAX_VALUE) != count) {
                 throw StoreRefused.badSnapshot(
-                        file, "it has another number of outputs than it says");
+                        file, "its output count is wrong");
             }
             in.end();
             if (!sum.digest().equals(certified)) {

@@ -29,7 +29,7 @@ final class SnapshotExport {
                         .filter(_ -> height > 0)
                         .orElseThrow(() ->
                                 StoreRefused.noSuchHeight(
-                                        directory, height, "its block is not there"));
+                                        directory, height, "its block is not stored"));
         this.outputs = new PastOutputs(directory, store, height);
     }
 
@@ -56,7 +56,7 @@ final class SnapshotExport {
                 throw StoreRefused.noSuchHeight(
                         directory,
                         head.height(),
-                        "masternodes of this network join and leave, and the blocks below %d that say so are missing"
+                        "the membership of this network can change, and the blocks below %d that prove it are missing"
                                 .formatted(store.lowest()));
             }
             for (long height : store.membershipChanges(0, Integer.MAX_VALUE)) {
@@ -92,7 +92,7 @@ final class SnapshotExport {
         if (!sum.digest().equals(head.certificate().utxo())) {
             throw StoreRefused.corrupt(
                     directory,
-                    "the outputs after block %d are not those that its certificate names"
+                    "the outputs after block %d do not match its certificate"
                             .formatted(head.height()));
         }
         return count;

@@ -148,7 +148,7 @@ final class SnapshotFile {
     private static void checkPrefix(Path file) throws IOException {
         try (DataInputStream data = stream(file)) {
             if (data.readLong() != KIND) {
-                throw StoreRefused.badSnapshot(file, "it is no snapshot");
+                throw StoreRefused.badSnapshot(file, "it is not a snapshot");
             }
             int version = data.readInt();
             if (version != VERSION) {
@@ -229,7 +229,7 @@ final class SnapshotFile {
             return guarded(() -> {
                 int length = data.readInt();
                 if (length < 0 || length > MAX_IMAGE) {
-                    throw StoreRefused.badSnapshot(file, "it has an image of " + length + " bytes");
+                    throw StoreRefused.badSnapshot(file, "it has a record of " + length + " bytes");
                 }
                 byte[] image = new byte[length];
                 data.readFully(image);
@@ -242,7 +242,7 @@ final class SnapshotFile {
             guarded(() -> {
                 data.skipNBytes(CHECKSUM_BYTES);
                 if (data.read() >= 0) {
-                    throw StoreRefused.badSnapshot(file, "it goes on after its end");
+                    throw StoreRefused.badSnapshot(file, "it has trailing data");
                 }
                 return data;
             });

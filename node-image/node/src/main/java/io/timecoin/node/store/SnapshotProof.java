@@ -91,7 +91,7 @@ final class SnapshotProof {
             }
             Hash change = changes.remove(header.height());
             if (change != null && !change.equals(hash)) {
-                throw unproven(header.height(), "its change is of another chain");
+                throw unproven(header.height(), "its membership change belongs to another chain");
             }
             checkTrusted(header.height(), hash);
             above = header;
@@ -129,7 +129,7 @@ final class SnapshotProof {
         try {
             return decoder.decode(image);
         } catch (IllegalArgumentException e) {
-            throw StoreRefused.badSnapshot(file, "an image: " + e.getMessage());
+            throw StoreRefused.badSnapshot(file, "a record: " + e.getMessage());
         }
     }
 

@@ -121,7 +121,7 @@ final class StoreCodec {
         long count = in.getLong();
         if (count < 0 || count > in.remaining() || count * SIGNATURE_LENGTH != in.remaining()) {
             throw new IllegalArgumentException(
-                    "a certificate has room for other than " + count + " signatures");
+                    "a certificate's length does not match " + count + " signatures");
         }
         List<CommitSignature> signatures = new ArrayList<>();
         for (long i = 0; i < count; i++) {

@@ -259,7 +259,7 @@ final class StoreFiles {
         Optional<Bytes> value = database.rows().get(Column.META, key);
         return value.filter(bytes -> bytes.length() == length)
                 .orElseThrow(() ->
-                        StoreRefused.corrupt(directory, "it does not say its " + key.toUtf8()));
+                        StoreRefused.corrupt(directory, "it does not record its " + key.toUtf8()));
     }
 
     /** Syncs a directory, which makes changes to its entries durable. */

@@ -85,8 +85,8 @@ public final class StoreRefused extends RuntimeException {
         return new StoreRefused(
                         Reason.CORRUPT,
                         directory,
-                        "what the key has signed cannot be read, so it might sign twice",
-                        "Restore the disk, or wait until the network has moved on by a height and"
+                        "the key's signing state cannot be read, so it might double-sign",
+                        "Restore the disk, or wait until the network has advanced by one height and"
                                 + " run `time-node resync --forget-votes`")
                 .because(cause);
     }
@@ -96,7 +96,7 @@ public final class StoreRefused extends RuntimeException {
                 Reason.NOT_WRITABLE,
                 directory,
                 "there is no store",
-                "Check the path; the first start of a node makes its store");
+                "Check the path; a node creates its store when it first starts");
     }
 
     static StoreRefused noBackup(Path directory, String genesis) {
@@ -140,7 +140,7 @@ public final class StoreRefused extends RuntimeException {
                 directory,
                 "its block " + height + " is " + found + ", not the trusted " + wanted,
                 "Compare sync.trustedHash with a source that you trust. If it is right, these data are"
-                        + " of a false chain: set them aside and begin anew");
+                        + " from a different chain: move them aside and sync again");
     }
 
     /** Reports that a backup or a snapshot ends below the trusted block. */
@@ -149,7 +149,7 @@ public final class StoreRefused extends RuntimeException {
                 Reason.NOT_TRUSTED,
                 place,
                 "it ends at block " + head + ", below the trusted block " + trusted,
-                "Take a newer one, or trust an earlier block");
+                "Use a newer one, or trust an earlier block");
     }
 
     static StoreRefused unproven(Path directory, long height, String why) {
@@ -157,7 +157,7 @@ public final class StoreRefused extends RuntimeException {
                 Reason.NOT_TRUSTED,
                 directory,
                 "the masternodes have not certified its block " + height + " (" + why + ")",
-                "Take a backup of another node");
+                "Use a backup from another node");
     }
 
     /** Reports a format that is too new, with the last finalized version if the store records one. */
@@ -195,7 +195,7 @@ public final class StoreRefused extends RuntimeException {
         return new StoreRefused(
                 Reason.NOT_WRITABLE,
                 file,
-                "there is such a file already",
+                "the file already exists",
                 "Name another file, or remove this one");
     }
 
@@ -209,7 +209,7 @@ public final class StoreRefused extends RuntimeException {
                 Reason.CORRUPT,
                 file,
                 "the snapshot is damaged (" + what + ")",
-                "Copy it again from where it was made, or make another");
+                "Copy it again from its source, or export a new one");
     }
 
     static StoreRefused snapshotVersion(Path file, int found, int known) {
@@ -217,15 +217,15 @@ public final class StoreRefused extends RuntimeException {
                 found > known ? Reason.NEWER_FORMAT : Reason.OLDER_FORMAT,
                 file,
                 "the snapshot has version " + found + " and this node reads " + known,
-                "Make one with the same version of the node");
+                "Export one with the same node version");
     }
 
     static StoreRefused foreignSnapshot(Path file, String found, String wanted) {
         return new StoreRefused(
                 Reason.FOREIGN_GENESIS,
                 file,
-                "the snapshot is of the network with genesis " + found + ", not " + wanted,
-                "Take one of a node of this network");
+                "the snapshot belongs to the network with genesis " + found + ", not " + wanted,
+                "Use a snapshot from a node of this network");
     }
 
     static StoreRefused unprovenSnapshot(Path file, long height, String why) {
@@ -233,7 +233,7 @@ public final class StoreRefused extends RuntimeException {
                 Reason.NOT_TRUSTED,
                 file,
                 "the snapshot does not prove its block " + height + " (" + why + ")",
-                "Do not use it; take one of another node");
+                "Do not use it; get a snapshot from another node");
     }
 
     static StoreRefused otherOutputs(Path file, String found, String certified) {
@@ -244,7 +244,7 @@ public final class StoreRefused extends RuntimeException {
                         + found
                         + ", and its block is certified with "
                         + certified,
-                "Do not use it; take one of another node");
+                "Do not use it; get a snapshot from another node");
     }
 
     static StoreRefused snapshotAbove(Path file, long lowest, long trusted) {
@@ -255,14 +255,14 @@ public final class StoreRefused extends RuntimeException {
                         + lowest
                         + " and not to the trusted block "
                         + trusted,
-                "Make one on a node that keeps all blocks, or trust a later block");
+                "Export one from a node that keeps all blocks, or trust a later block");
     }
 
     static StoreRefused noSuchHeight(Path directory, long height, String why) {
         return new StoreRefused(
                 Reason.NO_SUCH_HEIGHT,
                 directory,
-                "no snapshot can be made of height " + height + " (" + why + ")",
+                "cannot export a snapshot at height " + height + " (" + why + ")",
                 "Name another height, or use a node that keeps all blocks");
     }
 
@@ -306,7 +306,7 @@ public final class StoreRefused extends RuntimeException {
         return new StoreRefused(
                         Reason.NOT_WRITABLE,
                         directory,
-                        "it cannot be made, read or written (" + what + ")",
+                        "it cannot be created, read or written (" + what + ")",
                         "Set dataDir to a directory that the node's user owns, on a disk mounted"
                                 + " for writing")
                 .because(cause);

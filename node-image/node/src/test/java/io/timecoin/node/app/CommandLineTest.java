@@ -55,7 +55,7 @@ class CommandLineTest {
         int code = execute("stop", "--now", "--config", "" + file, "--set", "dataDir=" + directory);
 
         assertThat(code).isEqualTo(NodeExitCode.FAILED);
-        assertThat(err.toString()).contains("no node works with " + directory);
+        assertThat(err.toString()).contains("no running node uses " + directory);
         assertThat(directory.resolve("stop.now")).doesNotExist();
     }
 

@@ -326,7 +326,7 @@ class ConfigReaderTest {
                 .hasMessageContaining(file + ": p2p.lisen: unknown key")
                 .hasMessageContaining(file + ": p2p.listen: \"here\" is not host:port")
                 .hasMessageContaining(file + ": rpc: must be keys and values")
-                .hasMessageContaining(file + ": pingInterval: \"30\" is not a length of time")
+                .hasMessageContaining(file + ": pingInterval: \"30\" is not a duration")
                 .hasMessageContaining(file + ": peers[0].id: \"xyz\" is not a node id")
                 .hasMessageContaining(file + ": peers[1].adress: unknown key; known keys: id")
                 .hasMessageContaining(file + ": peers[1].address: is missing")
@@ -341,7 +341,7 @@ class ConfigReaderTest {
         String peer = "{id: %s, address: \"127.0.0.1:1\"}".formatted(ID);
 
         assertThatThrownBy(() -> read("peers: [" + peer + ", " + peer + "]"))
-                .hasMessageContaining("peers[1]: the id " + ID + " stands there twice");
+                .hasMessageContaining("peers[1]: the id " + ID + " is listed twice");
     }
 
     @Test

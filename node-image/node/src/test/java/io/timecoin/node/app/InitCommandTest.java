@@ -127,7 +127,7 @@ class InitCommandTest {
         int code = init(Optional.empty(), "--join=" + LINE.substring(0, 40));
 
         assertThat(code).isEqualTo(NodeExitCode.BAD_CONFIGURATION);
-        assertThat(said.toString()).contains("--join: the line is cut off");
+        assertThat(said.toString()).contains("--join: the join string is cut off");
         assertThat(node).doesNotExist();
     }
 
@@ -138,7 +138,7 @@ class InitCommandTest {
         assertThat(code).as("%s", said).isEqualTo(NodeExitCode.STOPPED);
         assertThat(written().peers()).hasSize(1);
         assertThat(written().config().p2pAdvertise()).isEmpty();
-        assertThat(said.toString()).contains("a file with its genesis", "host:port");
+        assertThat(said.toString()).contains("or its genesis file", "host:port");
     }
 
     @Test

@@ -109,7 +109,7 @@ class SavedSettingsTest {
         assertThatThrownBy(() -> read(SETTINGS.replace("\n  ", "\n\t"), StandardCharsets.UTF_8))
                 .isInstanceOf(BadConfiguration.class)
                 .hasMessage(
-                        file + ", line 6, column 1: a tab in the indentation: write blanks there");
+                        file + ", line 6, column 1: a tab in the indentation: use spaces");
     }
 
     @Test

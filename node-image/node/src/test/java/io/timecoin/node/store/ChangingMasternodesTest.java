@@ -81,7 +81,7 @@ class ChangingMasternodesTest {
         assertThatThrownBy(() ->
                         Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false))
                 .isInstanceOf(StoreRefused.class)
-                .hasMessageContaining("not those that blocks lead to");
+                .hasMessageContaining("does not match its blocks");
     }
 
     @Test

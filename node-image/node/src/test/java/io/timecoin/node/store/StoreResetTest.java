@@ -51,7 +51,7 @@ class StoreResetTest {
 
         assertThatThrownBy(() -> ChainStore.reset(directory, chain.identity(), false))
                 .isInstanceOf(StoreRefused.class)
-                .hasMessageContaining("might sign twice")
+                .hasMessageContaining("might double-sign")
                 .hasMessageContaining("--forget-votes");
         assertThat(directory.resolve("chain")).isNotEmptyDirectory();
 

@@ -77,7 +77,7 @@ public record Address(NetworkType network, Bytes payload) {
             }
         }
         throw new IllegalArgumentException(
-                "after " + PREFIX + " stands 0 for a test network or 1 for the main network");
+                "the digit after " + PREFIX + " must be 0 for testnet or 1 for mainnet");
     }
 
     /** The payload and its checksum. */

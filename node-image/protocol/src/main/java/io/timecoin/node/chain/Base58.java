@@ -85,7 +85,7 @@ final class Base58 {
     private static int digit(char character) {
         int digit = character < DIGITS.length ? DIGITS[character] : -1;
         if (digit < 0) {
-            throw new IllegalArgumentException("'" + character + "' is no digit of base 58");
+            throw new IllegalArgumentException("'" + character + "' is not a Base58 character");
         }
         return digit;
     }

@@ -34,7 +34,7 @@ public final class BincodeReader {
     public boolean bool() {
         byte value = image.get(take(1));
         if (value != 0 && value != 1) {
-            throw malformed("a truth value is 0 or 1, not " + value);
+            throw malformed("a boolean must be 0 or 1, not " + value);
         }
         return value == 1;
     }
@@ -58,7 +58,7 @@ public final class BincodeReader {
         String text = bytes.toUtf8();
         // Decoding replaces invalid UTF-8, so a round trip detects it.
         if (!Bytes.utf8(text).equals(bytes)) {
-            throw new BincodeException("a text before byte " + position + " is not UTF-8");
+            throw new BincodeException("a string before byte " + position + " is not UTF-8");
         }
         return text;
     }
@@ -97,7 +97,7 @@ public final class BincodeReader {
         long count = u64();
         if (Long.compareUnsigned(count, remaining() / leastBytes) > 0) {
             throw malformed(
-                    Long.toUnsignedString(count) + " elements do not fit into what is left");
+                    Long.toUnsignedString(count) + " elements do not fit into the remaining bytes");
         }
         return (int) count;
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param rules the transaction rules in force after the tip
  */
 public record BlockRules(Genesis genesis, TransactionRules rules) {
-    /** Maximum serialized block size in bytes (consensus.md, Finality). Reference chains allow half of it. */
+    /** Maximum serialized block size in bytes (finality.md). Reference chains allow half of it. */
     public static final int MAX_BLOCK_BYTES = 4_000_000;
 
     /**
@@ -153,7 +153,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     public static Optional<String> faultOfBody(Block block) {
         if (RuleSet.of(block.header()).isEmpty()) {
             return Optional.of(
-                    "its rules, number %d, are those of a later release"
+                    "its rule set %d needs a later release"
                             .formatted(block.header().version()));
         }
         // Repeating the last transactions of a list can leave its Merkle root unchanged.
@@ -162,7 +162,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
             return Optional.of("it carries a transaction twice");
         }
         if (!Merkle.rootOf(block.transactions()).equals(block.header().merkleRoot())) {
-            return Optional.of("its transactions are not those of its header");
+            return Optional.of("its transactions do not match its Merkle root");
         }
         List<TxOutput> paid =
                 block.transactions().stream()
@@ -177,7 +177,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                                         .equals(paid))
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of("its list of rewards is not what its coinbase pays");
+                : Optional.of("its list of rewards does not match its coinbase");
     }
 
     private Optional<Invalid> header(ChainState state, BlockHeader header) {
@@ -202,7 +202,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                 ? Optional.empty()
                 : invalid(
                         Violation.TOO_LARGE,
-                        "the block has " + bytes + " bytes, and " + MAX_BLOCK_BYTES + " at most");
+                        "the block has " + bytes + " bytes; the limit is " + MAX_BLOCK_BYTES);
     }
 
     private static Optional<Invalid> coinbase(Block block) {
@@ -247,7 +247,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
                 ? Optional.empty()
                 : invalid(
                         Violation.WRONG_REWARDS,
-                        "the list of rewards is not what the coinbase pays");
+                        "the list of rewards does not match the coinbase");
     }
 
     /** A block field whose value the rules fully determine. */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The rule set and optional motion that a leader chooses for its block (consensus.md, Rules).
+ * The rule set and optional motion that a leader chooses for its block (rule-sets.md).
  *
  * @param rules the rule set of this block and later ones
  */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
-/** Defines the fee rules (consensus.md, Membership, protocol.md, Transactions). Amounts are units of 10^-8 TIME. */
+/** Defines the fee rules (rule-sets.md, protocol.md, Transactions). Amounts are units of 10^-8 TIME. */
 public final class Fees {
     /** The minimum fee: 0.001 TIME. The reference node accepts a hundredth of it, contrary to its documentation. */
     public static final long MINIMUM = 100_000;

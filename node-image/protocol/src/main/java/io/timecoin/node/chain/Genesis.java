@@ -43,17 +43,17 @@ public record Genesis(
     public record Allocation(String address, long amount) {
         public Allocation {
             if (amount < 1) {
-                throw new IllegalArgumentException("an amount is at least 1, not " + amount);
+                throw new IllegalArgumentException("an amount must be at least 1, not " + amount);
             }
         }
     }
 
     public Genesis {
         if (blockIntervalSeconds < 1) {
-            throw new IllegalArgumentException("blocks are at least a second apart");
+            throw new IllegalArgumentException("the block interval must be at least one second");
         }
         if (genesisTime < 0) {
-            throw new IllegalArgumentException("the genesis time is not before 1970");
+            throw new IllegalArgumentException("the genesis time must not be before 1970");
         }
         members = new MemberSet(members).members();
         allocations = List.copyOf(allocations);
@@ -144,7 +144,7 @@ public record Genesis(
         try {
             return allocations.stream().mapToLong(Allocation::amount).reduce(0, Math::addExact);
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("the allocations exceed what an amount can hold", e);
+            throw new IllegalArgumentException("the allocations exceed the maximum amount", e);
         }
     }
 }

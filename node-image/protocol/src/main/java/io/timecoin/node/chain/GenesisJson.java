@@ -146,7 +146,7 @@ final class GenesisJson {
             case NONE -> key;
             case NOT_CANONICAL, NOT_ON_CURVE, SMALL_ORDER ->
                     throw new IllegalArgumentException(
-                            "\"" + hex + "\" is no Ed25519 public key that can be trusted");
+                            "\"" + hex + "\" is not a valid Ed25519 public key");
         };
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Validates outputs that register or deregister masternodes. Whether a valid one takes effect is decided only when it
- * is in a block, so that a certified transaction can always be included (consensus.md, Finality).
+ * is in a block, so that a certified transaction can always be included (finality.md).
  */
 record MembershipRules(NetworkType network, AdmissionRule admission) {
     /** Returns why an output's membership record is invalid, or empty if it is valid or there is none. */
@@ -50,7 +50,7 @@ record MembershipRules(NetworkType network, AdmissionRule admission) {
             case MembershipRecord.Leave _ ->
                     value == 0
                             ? Optional.empty()
-                            : Optional.of("an output that says who leaves carries no coins");
+                            : Optional.of("a deregistration output must have value 0");
         };
     }
 

@@ -17,7 +17,7 @@ public record OutPoint(Hash txid, int vout) implements Comparable<OutPoint> {
     public static OutPoint parse(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length != 2 || parts[0].length() != 2 * Hash.LENGTH) {
-            throw new IllegalArgumentException("it has the form txid:vout, with 64 hex digits");
+            throw new IllegalArgumentException("expected txid:vout, with 64 hex digits");
         }
         return new OutPoint(Hash.fromHex(parts[0]), Integer.parseUnsignedInt(parts[1]));
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Computes and splits block rewards (consensus.md, Membership, protocol.md, Blocks). Amounts are units of 10^-8 TIME.
+ * Computes and splits block rewards (membership.md, protocol.md, Blocks). Amounts are units of 10^-8 TIME.
  *
  * <p>⌊10^10 · (1 + ln n)⌋ comes from a table, because consensus rules must not depend on floating point.
  */

@@ -38,7 +38,7 @@ record SettingsNode(String path, JsonNode node) {
         for (var field : node.properties()) {
             if (!Arrays.asList(known).contains(field.getKey())) {
                 throw new SettingsNode(path + "." + field.getKey(), field.getValue())
-                        .wrong("is unknown; known are " + String.join(", ", known));
+                        .wrong("is unknown; known fields: " + String.join(", ", known));
             }
         }
     }
@@ -47,7 +47,7 @@ record SettingsNode(String path, JsonNode node) {
     String text(int limit) {
         String text = node.textValue();
         if (text == null || text.isEmpty() || text.length() > limit) {
-            throw wrong("must be a text of 1 to " + limit + " characters");
+            throw wrong("must be a string of 1 to " + limit + " characters");
         }
         return text;
     }
@@ -75,7 +75,7 @@ record SettingsNode(String path, JsonNode node) {
     <T> T convert(Function<String, T> conversion) {
         String text = node.textValue();
         if (text == null) {
-            throw wrong("must be a text");
+            throw wrong("must be a string");
         }
         return check(() -> conversion.apply(text));
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The content of {@link TxInput#scriptSig()}: the owner's public key, then the signature (consensus.md, Membership).
+ * The content of {@link TxInput#scriptSig()}: the owner's public key, then the signature (protocol.md, Transactions).
  * The key must hash to the address of the spent output.
  *
  * <p>The signature covers the whole transaction and the chain ID, so all inputs of one owner carry the same proof.

@@ -85,7 +85,7 @@ public record TransactionRules(
                 ? Optional.empty()
                 : invalid(
                         Violation.BAD_SIGNATURE,
-                        "a signature does not hold; sign for the network " + chainId);
+                        "a signature is invalid; sign for the network " + chainId);
     }
 
     private boolean haveOwnersSigned(Transaction transaction) {
@@ -148,10 +148,10 @@ public record TransactionRules(
                             + Integer.toUnsignedString(transaction.version()));
         }
         if (transaction.inputs().isEmpty()) {
-            return invalid(Violation.NO_INPUTS, "the transaction spends nothing");
+            return invalid(Violation.NO_INPUTS, "the transaction has no inputs");
         }
         return transaction.outputs().isEmpty()
-                ? invalid(Violation.NO_OUTPUTS, "the transaction pays nobody")
+                ? invalid(Violation.NO_OUTPUTS, "the transaction has no outputs")
                 : Optional.empty();
     }
 
@@ -161,7 +161,7 @@ public record TransactionRules(
                 ? Optional.empty()
                 : invalid(
                         Violation.TOO_LARGE,
-                        "the transaction has " + bytes + " bytes, and " + MAX_BYTES + " at most");
+                        "the transaction has " + bytes + " bytes; the limit is " + MAX_BYTES);
     }
 
     private static Optional<Invalid> faultOfInputForms(Transaction transaction) {
@@ -189,7 +189,7 @@ public record TransactionRules(
             if (OutputOwner.of(output.scriptPubkey(), network).isEmpty()) {
                 return invalid(
                         Violation.UNKNOWN_RECEIVER,
-                        "an output goes to 0x%s, which is no address of the %s"
+                        "an output goes to 0x%s, which is not an address of the %s"
                                 .formatted(output.scriptPubkey().toHex(), network.wireName()));
             }
         }
@@ -214,13 +214,13 @@ public record TransactionRules(
         OptionalLong in = Fees.sum(spent, Utxo::value);
         OptionalLong out = Fees.sum(transaction.outputs(), TxOutput::value);
         if (in.isEmpty() || out.isEmpty()) {
-            return invalid(Violation.SUM_TOO_LARGE, "the amounts exceed what can be counted");
+            return invalid(Violation.SUM_TOO_LARGE, "the sum of the amounts is too large");
         }
         for (TxOutput output : transaction.outputs()) {
             if (Fees.isDust(output.value())) {
                 return invalid(
                         Violation.DUST_OUTPUT,
-                        "an output pays %d units, and the least is %d"
+                        "an output pays %d units, and the minimum is %d"
                                 .formatted(output.value(), Fees.DUST));
             }
         }
@@ -234,7 +234,7 @@ public record TransactionRules(
         if (fee < Fees.MINIMUM) {
             return invalid(
                     Violation.FEE_BELOW_MINIMUM,
-                    "the fee is %d units, and the least is %d".formatted(fee, Fees.MINIMUM));
+                    "the fee is %d units, and the minimum is %d".formatted(fee, Fees.MINIMUM));
         }
         return fee < Fees.leastByRate(charged)
                 ? invalid(

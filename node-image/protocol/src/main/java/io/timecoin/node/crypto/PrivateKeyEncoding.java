@@ -80,7 +80,7 @@ final class PrivateKeyEncoding {
             ByteBuffer key = ByteBuffer.wrap(encoding.toArray()).position(OPENSSH_MAGIC.length());
             if (!part(key).equals(OPENSSH_PLAIN)) {
                 throw new IllegalArgumentException(
-                        "the key is encrypted, and nobody is there to type its passphrase when a"
+                        "the key is encrypted, and no passphrase can be entered when a"
                                 + " masternode starts; `ssh-keygen -p -N '' -f FILE` decrypts it");
             }
             part(key);
@@ -130,7 +130,7 @@ final class PrivateKeyEncoding {
 
     static IllegalArgumentException otherKind() {
         return new IllegalArgumentException(
-                "not an Ed25519 key; make one with `time-node keys generate` or `openssl genpkey"
+                "not an Ed25519 key; create one with `time-node keys generate` or `openssl genpkey"
                         + " -algorithm ed25519`");
     }
 }

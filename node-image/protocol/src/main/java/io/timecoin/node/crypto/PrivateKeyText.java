@@ -39,7 +39,7 @@ public final class PrivateKeyText {
                 blocks.stream().filter(block -> block.group(1).endsWith("PRIVATE KEY")).toList();
         if (secrets.size() > 1) {
             throw new IllegalArgumentException(
-                    "%d private keys; leave the one that is meant".formatted(secrets.size()));
+                    "%d private keys; keep only the one to use".formatted(secrets.size()));
         }
         if (!secrets.isEmpty()) {
             return ofBlock(secrets.getFirst().group(1), secrets.getFirst().group(2));
@@ -49,7 +49,7 @@ public final class PrivateKeyText {
             throw new IllegalArgumentException(
                     "not a private key but a "
                             + kind.toLowerCase(Locale.ROOT)
-                            + "; the private key was made together with it");
+                            + "; use the matching private key");
         }
         return ofHex(BLANK.matcher(text).replaceAll(""));
     }
@@ -68,7 +68,7 @@ public final class PrivateKeyText {
             case "OPENSSH PRIVATE KEY" -> PrivateKeyEncoding.ofOpenSsh(decode(base64));
             case "ENCRYPTED PRIVATE KEY" ->
                     throw new IllegalArgumentException(
-                            "the key is encrypted, and nobody is there to type its passphrase when a"
+                            "the key is encrypted, and no passphrase can be entered when a"
                                     + " masternode starts; `openssl pkey -in FILE -out NEW` decrypts it");
             default -> throw PrivateKeyEncoding.otherKind();
         };

@@ -3,7 +3,7 @@ package io.timecoin.node.masternode;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The genesis setting that controls which masternodes may register later (consensus.md, Membership). */
+/** The genesis setting that controls which masternodes may register later (membership.md). */
 public enum AdmissionRule {
     /** The genesis masternodes never change. */
     CLOSED("closed"),

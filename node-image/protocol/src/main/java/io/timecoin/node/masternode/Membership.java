@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The masternodes of the next height, derived from the chain (consensus.md, Membership): the genesis set, updated by
+ * The masternodes of the next height, derived from the chain (membership.md): the genesis set, updated by
  * the registrations, deregistrations and motions in blocks. The voters change by at most one per block.
  *
  * @param number the set number: 0 at the genesis, incremented with each change of the voters

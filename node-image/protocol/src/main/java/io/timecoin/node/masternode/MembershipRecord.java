@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An output script that registers or deregisters a masternode (consensus.md, Membership). It is one line of text, so
+ * An output script that registers or deregisters a masternode (membership.md). It is one line of text, so
  * that users can read it and so can protocol v1 nodes, which treat scripts as text.
  *
  * <p>The masternode signs it; otherwise anyone could register someone else's key with their own reward address. The

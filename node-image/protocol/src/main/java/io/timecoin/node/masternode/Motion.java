@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * A membership change that a leader proposes in its block. Voters accept or reject it based on their own observations
- * (consensus.md, Seats).
+ * (membership.md, Seats).
  *
  * @param key of the affected masternode
  */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Builds the membership after one block of rule set 3 (consensus.md, Seats). Registrations do not queue: they change no
+ * Builds the membership after one block of rule set 3 (membership.md). Registrations do not queue: they change no
  * quorum, so a block may carry any number of them.
  */
 final class Seating {

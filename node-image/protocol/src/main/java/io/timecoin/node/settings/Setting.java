@@ -98,7 +98,7 @@ public enum Setting {
     CONSENSUS_PROPOSE(
             "consensus.propose",
             "600ms",
-            "Wait for the leader's block, at least a twentieth of the block interval; it doubles with each round, as the next two do."),
+            "Propose timeout, at least a twentieth of the block interval; it doubles with each round, as the next two do."),
     CONSENSUS_PREVOTE(
             "consensus.prevote",
             "300ms",

@@ -442,8 +442,8 @@ public record NodeStatus(
         public String reason() {
             return switch (lacking) {
                 case 0 -> "until others have stopped";
-                case 1 -> "until one more masternode is there";
-                default -> "until " + lacking + " more masternodes are there";
+                case 1 -> "until one more masternode is live";
+                default -> "until " + lacking + " more masternodes are live";
             };
         }
     }

@@ -81,12 +81,12 @@ class GenesisTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "\"network\":\"four\"     | \"network\":\"\"       | genesis.network must be a text",
+                "\"network\":\"four\"     | \"network\":\"\"       | genesis.network must be a string",
                 "\"type\":\"testnet\"     | \"type\":\"Testnet\"   | genesis.type: \"Testnet\" is neither",
                 "\"type\":\"testnet\"     | \"type\":\"mainnet\"   | genesis.members[0].reward_address",
                 "\"tier\":\"Silver\"      | \"tier\":\"silver\"    | .tier: unknown tier",
                 "\"genesis_time\":1764547200 | \"genesis_time\":1e9 | genesis.genesis_time must be",
-                "\"genesis_time\":1764547200 | \"x\":1             | genesis.x is unknown; known are network",
+                "\"genesis_time\":1764547200 | \"x\":1             | genesis.x is unknown; known fields: network",
                 "\"amount\":1000000       | \"amount\":0           | genesis.allocations[0].amount must be",
                 "\"amount\":1000000       | \"amount\":1,\"amount\":1 | not JSON",
                 "\"name\":\"gold-0\",     | ''                     | .name is missing",

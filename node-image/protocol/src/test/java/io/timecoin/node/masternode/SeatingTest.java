@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A chain with the voters a, b, c and d at first (consensus.md, Seats). */
+/** A chain with the voters a, b, c and d at first (membership.md, Seats). */
 class SeatingTest {
     private static final NetworkType NETWORK = NetworkType.TESTNET;
     private static final Signature UNCHECKED = Signature.fromHex("22".repeat(64));

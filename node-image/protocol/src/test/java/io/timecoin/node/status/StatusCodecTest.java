@@ -43,8 +43,8 @@ class StatusCodecTest {
     @ParameterizedTest
     @CsvSource({
         "0, until others have stopped",
-        "1, until one more masternode is there",
-        "2, until 2 more masternodes are there"
+        "1, until one more masternode is live",
+        "2, until 2 more masternodes are live"
     })
     void aNodeThatWaitsToStopSaysForWhat(int lacking, String reason) {
         NodeStatus answer =

@@ -49,14 +49,14 @@ record Guard(String key, Set<String> hosts) {
             return Optional.empty();
         }
         if (!method.equals("POST")) {
-            return refused(405, method + " does nothing here: GET shows, POST changes");
+            return refused(405, method + " is not allowed: use GET to read or POST to make a change");
         }
         return hasKey(headers)
                 ? Optional.empty()
                 : refused(
                         401,
-                        "changes need the key that is in the address which timenet console prints:"
-                                + " open that one");
+                        "changes need the console key:"
+                                + " open the URL that timenet console prints");
     }
 
     private boolean hasKey(Headers headers) {

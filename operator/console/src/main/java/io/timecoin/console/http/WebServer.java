@@ -85,8 +85,8 @@ public final class WebServer implements AutoCloseable {
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.error("no answer to {}: a defect of the console", exchange.getRequestURI(), e);
-            send(exchange, Answer.error(500, "a defect of the console: its log says more"));
+            LOG.error("internal error while serving {}", exchange.getRequestURI(), e);
+            send(exchange, Answer.error(500, "internal error: see the console's log"));
         }
     }
 

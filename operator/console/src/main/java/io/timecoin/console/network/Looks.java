@@ -68,7 +68,7 @@ public final class Looks implements AutoCloseable {
             case Health.Unreachable(String cause, _) ->
                     new Look.Node(name, access, Optional.empty(), cause);
             case Health.Foreign _, Health.NotRunning _ ->
-                    new Look.Node(name, access, Optional.empty(), "what answers is no masternode");
+                    new Look.Node(name, access, Optional.empty(), "the endpoint is not a masternode");
         };
     }
 

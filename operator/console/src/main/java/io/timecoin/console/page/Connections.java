@@ -83,7 +83,7 @@ final class Connections {
             return "%s does not answer: %s".formatted(silent.name(), silent.silence());
         }
         if (oneSaysSo || peer(other, one).isPresent()) {
-            return "%s counts a connection of which %s knows nothing: it is being made or has just ended"
+            return "%s reports a connection but %s does not: it is being established or has just closed"
                     .formatted(
                             oneSaysSo ? one.name() : other.name(),
                             oneSaysSo ? other.name() : one.name());
@@ -92,7 +92,7 @@ final class Connections {
                 ids.getOrDefault(one.name(), "").compareTo(ids.getOrDefault(other.name(), "")) < 0
                         ? one.name()
                         : other.name();
-        return "both run; it is %s that dials, and its log says why it does not reach the other"
+        return "both are running; %s dials, so check its log for the connection error"
                 .formatted(dialler);
     }
 }

@@ -38,7 +38,7 @@ record Diagnosis(String sentence, String advice) {
 
     private static Diagnosis blocks(TimeNetworkStatus status, Condition blocks) {
         if ("Bootstrapping".equals(blocks.getReason())) {
-            return new Diagnosis("The first block is still to come.", "");
+            return new Diagnosis("Waiting for the first block.", "");
         }
         if ("Unknown".equals(blocks.getStatus())) {
             return new Diagnosis(

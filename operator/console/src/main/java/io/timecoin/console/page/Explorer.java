@@ -251,7 +251,7 @@ record Explorer(Look look, RpcClient node) {
         }
         return Answer.error(
                 404,
-                "nothing here is called \"%s\": search for a height, the hash of a block, the id of a transaction, an address or a masternode"
+                "nothing matches \"%s\": search for a height, the hash of a block, the id of a transaction, an address or a masternode"
                         .formatted(wanted));
     }
 

@@ -34,7 +34,7 @@ public record Pages(WatchedNetwork network, Looks looks, SampleHistory history) 
     private static Answer explore(PageRequest question, Look look) throws InterruptedException {
         Optional<Look.Node> best = look.best();
         if (best.isEmpty()) {
-            return Answer.error(NO_GATEWAY, "no masternode answers, so nobody can say");
+            return Answer.error(NO_GATEWAY, "no masternode answers, so chain data is unavailable");
         }
         try (RpcClient client = new RpcClient(best.get().access())) {
             Explorer explorer = new Explorer(look, client);

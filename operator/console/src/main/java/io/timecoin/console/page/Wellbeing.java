@@ -45,7 +45,7 @@ record Wellbeing(Level level, String sentence, String advice, List<Condition> tr
                     case WELL ->
                             new Diagnosis(
                                     look.name()
-                                            + " is healthy: blocks come and payments become final. "
+                                            + " is healthy: it produces blocks and finalizes payments. "
                                             + tolerance(status),
                                     "");
                     case CHANGING -> new Diagnosis(look.name() + changing(status), "");
@@ -72,12 +72,12 @@ record Wellbeing(Level level, String sentence, String advice, List<Condition> tr
 
     private static String changing(TimeNetworkStatus status) {
         return switch (Optional.ofNullable(status.phase()).orElse(Phase.PENDING)) {
-            case ROLLING_OUT -> " is being upgraded, and works meanwhile.";
-            case ROLLING_BACK -> " is being rolled back, and works meanwhile.";
+            case ROLLING_OUT -> " is being upgraded, and remains available.";
+            case ROLLING_BACK -> " is being rolled back, and remains available.";
             case DELETING -> " is being removed.";
             case HIBERNATING -> " is going into hibernation: its masternodes stop.";
             case HIBERNATED -> " is hibernated: no masternode runs.";
-            case WAKING -> " wakes up: its blocks reach the present soon.";
+            case WAKING -> " is resuming from hibernation: its chain is catching up.";
             case PENDING, BOOTSTRAPPING, RUNNING, DEGRADED, PAUSED -> " is starting.";
         };
     }

@@ -1,4 +1,4 @@
-// The last day of the network.
+// Charts of the network's last 24 hours.
 import {html} from "./lib/lit-html.js";
 import {verdict} from "./words.js";
 
@@ -6,17 +6,17 @@ export const title = "Charts";
 
 const MEGABYTE = 1024 * 1024;
 
-/** The least that a chart spans: two samples are no curve over years. */
+/** The minimum time span of a chart, so that the first samples get a sensible axis. */
 const LEAST_SECONDS = 600;
 
-/** What came between two samples, in units a minute; nothing after a restart, when counters begin again. */
+/** Converts a counter to a rate per minute; null after a restart has reset it. */
 const growth = (page, values) => values.map((value, i) =>
   i === 0 || value < values[i - 1] ? null : (value - values[i - 1]) * 60 / (page.at[i] - page.at[i - 1]));
 
 const CHARTS = [
   {id: "interval", title: "Block interval, seconds", values: page =>
     growth(page, page.height).map(blocks => blocks ? 60 / blocks : null)},
-  {id: "missed", title: "Missed slots, a minute", values: page => growth(page, page.missedSlots)},
+  {id: "missed", title: "Missed slots per minute", values: page => growth(page, page.missedSlots)},
   {id: "final", title: "Final payments per minute", values: page => growth(page, page.madeFinal)},
   {id: "finality", title: "Time to finality, ms", values: page => {
     const sent = growth(page, page.sent);
@@ -30,7 +30,7 @@ const CHARTS = [
 const plots = new Map();
 let library;
 
-/** The library is fetched with the first chart: the other pages do without it. */
+/** Loads uPlot with the first chart, because the other pages do not need it. */
 const uPlot = () => library ??= new Promise((resolve, reject) => {
   const style = Object.assign(document.createElement("link"), {rel: "stylesheet", href: "/files/lib/uPlot.css"});
   const script = Object.assign(document.createElement("script"), {src: "/files/lib/uPlot.js", onerror: reject});
@@ -53,7 +53,7 @@ function options(width) {
   };
 }
 
-/** Draws into the places that the view has made. */
+/** Draws the charts into the containers that the view has rendered. */
 export async function drawn(page) {
   const Plot = await uPlot();
   for (const chart of CHARTS) {

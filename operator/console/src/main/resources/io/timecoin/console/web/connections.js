@@ -4,7 +4,7 @@ import {count, span, verdict} from "./words.js";
 
 export const title = "Connections";
 
-/** The pair that is described below the matrix: the one under the pointer or with the focus. */
+/** The hovered or focused pair, which is described below the matrix. */
 let chosen = null;
 
 const id = pair => `${pair.one} ${pair.other}`;
@@ -38,7 +38,7 @@ function choose(event, pairs, redraw) {
   }
 }
 
-/** Arrows move through the half of the matrix that there is. */
+/** Moves the focus through the triangular matrix with the arrow keys. */
 function move(event) {
   const cell = event.target.closest("td[data-pair]");
   const step = {ArrowLeft: [0, -1], ArrowRight: [0, 1], ArrowUp: [-1, 0], ArrowDown: [1, 0]}[event.key];
@@ -51,7 +51,7 @@ function move(event) {
   }
 }
 
-/** In a small network there is room for what one would otherwise have to ask for. */
+/** A small network has room to show the details in each cell. */
 const details = pair => !pair.connected ? "" : html`
   <span>${trip(pair)}</span> <span>${age(pair)}</span>`;
 

@@ -1,4 +1,4 @@
-// Shows the page of the address, and follows it where it changes.
+// Routes the URL to a page, and keeps live pages up to date.
 import {html, render} from "./lib/lit-html.js";
 import * as overview from "./overview.js";
 import * as connections from "./connections.js";
@@ -15,7 +15,7 @@ const link = document.getElementById("link");
 const followed = {"": overview, connections, rollout, charts};
 const found = {blocks: block, transactions: transaction, addresses: address, masternodes: masternode};
 
-/** The key is in the address that the command prints; from there it goes into this tab's memory, and nowhere else. */
+/** Moves the key from the URL that timenet console prints into this tab's session storage. */
 function takeKey() {
   const given = new URLSearchParams(location.hash.slice(1)).get(KEY);
   if (given) {
@@ -31,7 +31,7 @@ function view([first = "", second]) {
   return found[first];
 }
 
-/** Takes the place of what stands in the page until the network has answered. */
+/** Renders a view, which replaces the loading placeholder on the first call. */
 function put(view) {
   if (!content.hasAttribute("data-answered")) content.replaceChildren();
   content.dataset.answered = "";
@@ -99,7 +99,7 @@ async function follow(show) {
   }
 }
 
-/** The page's JSON as text; empty if the console did not answer, or a proxy did in its place. */
+/** The page's JSON as text; empty if the console did not answer, or a proxy answered instead. */
 async function poll() {
   try {
     const answer = await fetch(location.href, {headers: {Accept: "application/json"}, signal: AbortSignal.timeout(TIMEOUT_MILLIS)});

@@ -40,8 +40,8 @@ export const block = {
       ${fact("Hash", html`<span class="hash" id="hash">${block.hash}</span>`)}
       ${fact("Time", moment(block.time * 1000))}
       ${fact("Reward", coins(block.reward), count(block.masternode_rewards, "masternode"))}
-      ${fact("Before", block.height > 0 ? blockLink(block.height - 1) : "the first")}
-      ${fact("After", block.confirmations > 1 ? blockLink(block.height + 1) : "the newest")}
+      ${fact("Previous", block.height > 0 ? blockLink(block.height - 1) : "the first")}
+      ${fact("Next", block.confirmations > 1 ? blockLink(block.height + 1) : "the newest")}
     </dl>
     ${block.height > 0 ? certificate(signed) : ""}
     <section>

@@ -1,10 +1,10 @@
-// Is the network well?
+// The start page: the network's health, recent blocks and masternodes.
 import {html} from "./lib/lit-html.js";
 import {ago, blockLink, count, fact, hashLink, mark, masternodeLink, verdict} from "./words.js";
 
 export const title = "Overview";
 
-/** Masternodes above which a table of all of them hides the one that matters. */
+/** Above this many masternodes, a full table would bury those with a problem. */
 const MANY = 20;
 
 function facts({status, spare, approving, masternodes}) {
@@ -12,7 +12,7 @@ function facts({status, spare, approving, masternodes}) {
   const counts = status.masternodes || {};
   const shared = counts.live > 0 && (chain.members > counts.desired || chain.masternodes?.some(one => !one.here));
   return html`<dl class="facts">
-    ${fact("Height", html`<span id="height">${chain.height ?? "–"}</span>`, chain.lastBlockTime ? `block of ${ago(chain.lastBlockTime)}` : "")}
+    ${fact("Height", html`<span id="height">${chain.height ?? "–"}</span>`, chain.lastBlockTime ? `last block ${ago(chain.lastBlockTime)}` : "")}
     ${fact("Masternodes", html`<span id="live">${shared ? chain.live : counts.live ?? 0} of ${shared ? chain.members : counts.desired ?? masternodes.length}</span>`,
       `quorum ${chain.quorum ?? "–"}, ${spare} may fail${shared ? `; ${counts.live ?? 0} of ${counts.desired ?? masternodes.length} of this network are live` : ""}`)}
     ${fact("Connections", html`<a id="connections" href="/connections">${status.connections?.summary ?? "–"}</a>`, "one for each pair")}
@@ -40,7 +40,7 @@ const table = masternodes => html`
     <tbody>${rows(masternodes)}</tbody>
   </table></div>`;
 
-/** Of many masternodes those come first that are not ready; the others are there for who wants them. */
+/** A large network lists the masternodes that are not ready, and collapses the full table. */
 function list(masternodes) {
   if (masternodes.length <= MANY) return table(masternodes);
   const unready = masternodes.filter(one => !one.ready);

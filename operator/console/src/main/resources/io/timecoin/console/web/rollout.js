@@ -1,10 +1,10 @@
-// The rollout in progress or the last one, masternode by masternode.
+// The rollout page: the current or last rollout, for each masternode.
 import {html} from "./lib/lit-html.js";
 import {ago, count, fact, mark, masternodeLink, moment, seconds, span, verdict} from "./words.js";
 
 export const title = "Rollout";
 
-/** What a person has asked for, and what came of it. */
+/** The progress or error message of the last requested change. */
 let asked = "";
 
 async function change(what, key, redraw) {

@@ -1,9 +1,9 @@
-// What several pages show alike.
+// Formatters and templates that several pages share.
 import {html} from "./lib/lit-html.js";
 
 export const short = hash => (hash || "").slice(0, 12);
 
-/** A link to a page of the explorer, its text cut where only its beginning matters. */
+/** Links to an explorer page, with the abbreviated hash as its text. */
 export const hashLink = (kind, hash) =>
   html`<a class="hash" href=${`/${kind}/${encodeURIComponent(hash)}`} title=${hash}>${short(hash)}</a>`;
 
@@ -11,7 +11,7 @@ export const blockLink = height => html`<a href=${`/blocks/${height}`}>${height}
 
 export const masternodeLink = name => html`<a href=${`/masternodes/${encodeURIComponent(name)}`}>${name}</a>`;
 
-/** How long ago, or how long, in the largest unit that fits. */
+/** Formats a duration in the largest unit that fits. */
 export function span(seconds) {
   const whole = Math.max(0, Math.round(seconds));
   if (whole < 120) return `${whole} s`;
@@ -22,7 +22,7 @@ export function span(seconds) {
 
 const UNITS = {h: 3600, m: 60, s: 1};
 
-/** The seconds of a length of time as the status writes it, such as 2m45s. */
+/** Parses a duration from the status, such as 2m45s, into seconds. */
 export const seconds = text =>
   [...text.matchAll(/([0-9.]+)([hms])/g)].reduce((sum, [, number, unit]) => sum + number * UNITS[unit], 0);
 
@@ -40,10 +40,10 @@ export const fact = (name, value, note = "") =>
 
 export const mark = (good, yes, no) => html`<span class=${good ? "mark good" : "mark bad"}>${good ? yes : no}</span>`;
 
-/** Several conditions often have one cause, and say the same. */
+/** Drops conditions that repeat a message, because several often share one cause. */
 const distinct = troubles => troubles.filter((one, index) => troubles.findIndex(other => other.message === one.message) === index);
 
-/** The sentence above every page that is followed, and the words of the conditions that are not fine. */
+/** Renders the health summary above every live page, with the messages of the unhealthy conditions. */
 export const verdict = ({level, sentence, advice, troubles}) => html`
   <section class="verdict ${level}" aria-live="polite">
     <h1>${sentence}</h1>

@@ -26,7 +26,7 @@ public record KeyedMasternode(Masternodes.Wanted wanted, PublicKey key) {
         return switch (wanted.pool().tier()) {
             case NONE ->
                     throw new IllegalStateException(
-                            name() + " has tier None: it has no place on the chain");
+                            name() + " has tier None, so it cannot be registered");
             case FREE -> MasternodeTier.FREE;
             case BRONZE -> MasternodeTier.BRONZE;
             case SILVER -> MasternodeTier.SILVER;

@@ -63,7 +63,7 @@ public final class NodeClient implements AutoCloseable {
             return new Health.Unreachable(cause(e), isSlow);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Health.Unreachable("the question was interrupted");
+            return new Health.Unreachable("the request was interrupted");
         }
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * Registers and deregisters masternodes, paying with the network's funding key. The platform repeats each call until
  * the change takes effect on the chain.
  *
- * <p>A double spend may freeze the coin (consensus.md, Finality). So a transaction is persisted before it is sent and
+ * <p>A double spend may freeze the coin (finality.md). So a transaction is persisted before it is sent and
  * resent if it was lost, and nothing else is signed for its masternode until it is in a block or another transaction
  * has spent its input. For the same reason the caller must keep faucets and load generators off the funding key
  * meanwhile.
@@ -118,7 +118,7 @@ public final class Registrar {
             return Optional.of(new Obstacle(true, String.valueOf(e.getMessage())));
         } catch (RpcException e) {
             return Optional.of(
-                    new Obstacle(false, "a node to take the transaction: " + e.getMessage()));
+                    new Obstacle(false, "a node to accept the transaction: " + e.getMessage()));
         }
     }
 

@@ -86,7 +86,7 @@ public final class Forecast {
                 Optional.empty(),
                 isIdle
                         ? List.of()
-                        : List.of("spec.hibernated holds everything until it becomes false"),
+                        : List.of("spec.hibernated blocks all changes until it is set to false"),
                 List.of());
     }
 
@@ -226,7 +226,7 @@ public final class Forecast {
         List<String> held = new ArrayList<>();
         boolean isIdle = prospect.waves().isEmpty() && scaling.isEmpty();
         if (pass.input().spec().rollout().paused() && !isIdle) {
-            held.add("spec.rollout.paused holds everything until it becomes false");
+            held.add("spec.rollout.paused blocks all changes until it is set to false");
         }
         held.addAll(sleepers.words());
         if (holdsAtCanaries() && pass.input().spec().rollout().promotion() == Promotion.MANUAL) {
@@ -299,7 +299,7 @@ public final class Forecast {
         those(ScalingStep.REMOVING)
                 .map(Scaling.Expected::masternode)
                 .filter(this::losesData)
-                .forEach(one -> permanent.add("the chain of " + one.name() + " is deleted"));
+                .forEach(one -> permanent.add("the chain data of " + one.name() + " is deleted"));
         those(ScalingStep.LEAVING)
                 .map(expected -> expected.masternode().name())
                 .forEach(name ->

@@ -124,7 +124,7 @@ final class RolloutStart {
                 };
         pass.tell(
                 EventReason.ROLLOUT_STARTED,
-                "%s goes to %s %s%s"
+                "%s rolls out to %s %s%s"
                         .formatted(
                                 pass.current().image(),
                                 Words.count(

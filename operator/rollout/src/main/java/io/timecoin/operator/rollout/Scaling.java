@@ -88,10 +88,10 @@ final class Scaling {
 
     private static Optional<String> hold(RolloutPass pass) {
         if (pass.input().hibernation().isPresent()) {
-            return Optional.of("the network to wake up");
+            return Optional.of("the network to resume");
         }
         if (!pass.input().roster().isKnown() || pass.stable().isEmpty()) {
-            return Optional.of("an answer of the chain");
+            return Optional.of("a node to report the chain's state");
         }
         if (pass.input().spec().rollout().paused()) {
             return Optional.of("spec.rollout.paused to become false");
@@ -100,7 +100,7 @@ final class Scaling {
             return Optional.of("the rollout to end");
         }
         return pass.input().isHalted() || pass.network().lacksQuorum()
-                ? Optional.of("blocks to come again")
+                ? Optional.of("block production to resume")
                 : Optional.empty();
     }
 
@@ -112,14 +112,14 @@ final class Scaling {
         switch (before.step()) {
             case SYNCING, JOINING -> {
                 if (counted) {
-                    pass.tell(EventReason.MASTERNODE_JOINED, name + " is a masternode; " + quorum);
+                    pass.tell(EventReason.MASTERNODE_JOINED, name + " is registered; " + quorum);
                 }
             }
             case LEAVING -> {
                 if (!counted) {
                     pass.tell(
                             EventReason.MASTERNODE_LEFT,
-                            name + " is no masternode any more; " + quorum);
+                            name + " is deregistered; " + quorum);
                 }
             }
             case REMOVING -> {}

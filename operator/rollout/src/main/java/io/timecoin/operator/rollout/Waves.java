@@ -84,7 +84,7 @@ final class Waves {
                                 Words.few(first),
                                 pass.target().image(),
                                 Budget.words(pass.network())));
-        return pass.waitFor("turn of " + Words.few(first));
+        return pass.waitFor("start of the wave with " + Words.few(first));
     }
 
     private static Transition goOn(RolloutPass pass) {
@@ -115,7 +115,7 @@ final class Waves {
         }
         String names = Words.few(now.stream().map(Masternode::name).toList());
         if (Patience.isOver(pass)) {
-            return new Transition.Fail("version: " + names + " did not take the revision");
+            return new Transition.Fail("version: " + names + " did not accept the revision");
         }
         Patience.begin(pass);
         String target = pass.target().id();
@@ -182,7 +182,7 @@ final class Waves {
         pass.change(next -> next.upgrading(List.of()).deadlineAt(null));
         pass.tell(
                 EventReason.WAVE_PASSED,
-                "wave %d of %d: every gate holds for %s%s"
+                "wave %d of %d: all gates passed for %s%s"
                         .formatted(
                                 wave.wave(),
                                 wave.waves(),

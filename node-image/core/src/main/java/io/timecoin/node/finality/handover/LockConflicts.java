@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 
 /**
  * Locks the valid payments of earlier sets and resolves conflicts. Of two that spend the same output, the certified one
- * wins. Otherwise the output is contested: neither is approved until a certificate arrives (consensus.md, When the set
- * changes).
+ * wins. Otherwise the output is contested: neither is approved until a certificate arrives (finality.md, Lock
+ * handover).
  */
 final class LockConflicts {
     /** Maximum number of txids per certificate request, which is as many as fit in a response. */

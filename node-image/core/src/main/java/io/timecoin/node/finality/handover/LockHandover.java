@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Hands locks over from one voter set to the next (consensus.md, When the set changes). A voter approves in a set only
+ * Hands locks over from one voter set to the next (finality.md, Lock handover). A voter approves in a set only
  * after it has locked everything that earlier sets may have certified. Otherwise an unpublished certificate of an old
  * set could conflict with one of the new set.
  *
@@ -117,7 +117,7 @@ public final class LockHandover {
         }
         long last = chain.set() - 1;
         return Optional.of(
-                "waits to hear what was approved before the masternodes changed: %d of %d have said so"
+                "waits for lock reports from the previous voter set: %d of %d received"
                         .formatted(
                                 reporters.countOf(last, reportersOf(last, _ -> true)),
                                 chain.setOf(last).map(MemberSet::size).orElse(0)));

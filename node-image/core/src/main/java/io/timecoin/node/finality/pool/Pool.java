@@ -41,11 +41,11 @@ public final class Pool {
 
     /**
      * Maximum number of mempool ancestors until long chains are enabled: release 1.0.0 rejects a transaction with more,
-     * even if it is final (consensus.md, Finality).
+     * even if it is final (finality.md).
      */
     public static final int MAX_ANCESTORS = 25;
 
-    /** Number of blocks that certified transactions may fill before approvals pause (consensus.md, Finality). */
+    /** Number of blocks that certified transactions may fill before approvals pause (finality.md). */
     private static final int BUSY_BLOCKS = 2;
 
     /** Lower bound of a block's byte budget; only a larger transaction can exceed the budget. */

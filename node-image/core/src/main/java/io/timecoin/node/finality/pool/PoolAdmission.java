@@ -115,7 +115,7 @@ public final class PoolAdmission {
             return Optional.of(
                     new SubmissionOutcome.Refused(
                             SubmissionOutcome.Reason.BUSY,
-                            "too many transactions wait, of all or of this owner; try again"));
+                            "the mempool is full, or this owner has too many pending transactions; try again"));
         }
         return Optional.empty();
     }
@@ -125,7 +125,7 @@ public final class PoolAdmission {
                 ? Optional.of(
                         new SubmissionOutcome.Refused(
                                 SubmissionOutcome.Reason.CHAIN_TOO_LONG,
-                                "it builds upon more than %d transactions that are in no block, the limit until rule set %d activates; try again after a block"
+                                "it has more than %d unconfirmed ancestors, the limit until rule set %d activates; try again after a block"
                                         .formatted(Pool.MAX_ANCESTORS, RuleSet.THIRD.number())))
                 : Optional.empty();
     }

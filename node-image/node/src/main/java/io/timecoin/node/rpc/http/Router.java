@@ -95,7 +95,7 @@ public final class Router {
         try {
             return route.endpoint().answer(request);
         } catch (RuntimeException e) {
-            LOG.error("no answer to {}: a defect of this node", route, e);
+            LOG.error("internal error while handling {}", route, e);
             return Response.error(500, "a defect of this node: its log says more");
         }
     }

@@ -101,7 +101,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         try {
             return session.answer(message, memory);
         } catch (RuntimeException e) {
-            LOG.error("no answer to a message on a WebSocket: a defect of this node", e);
+            LOG.error("internal error while handling a WebSocket message", e);
             channel.eventLoop().execute(() -> close(WebSocketCloseStatus.INTERNAL_SERVER_ERROR));
             return Optional.empty();
         }

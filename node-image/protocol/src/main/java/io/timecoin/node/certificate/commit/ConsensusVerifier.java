@@ -156,7 +156,7 @@ public final class ConsensusVerifier {
     private static Optional<Fault> faultOfUtxo(Vote vote) {
         boolean commitsBlock = vote.phase() == VoteStep.PRECOMMIT && vote.block().isPresent();
         if (!commitsBlock && !vote.utxo().equals(Hash.ZERO)) {
-            return fault(Refusal.MALFORMED, "a prevote or a vote for nil names a state");
+            return fault(Refusal.MALFORMED, "a prevote or a nil vote must not have a UTXO digest");
         }
         return faultOfChoice(vote.block());
     }
@@ -172,7 +172,7 @@ public final class ConsensusVerifier {
                 ? Optional.empty()
                 : fault(
                         Refusal.NOT_A_MEMBER,
-                        "%s is no masternode of height %d".formatted(key, context.height()));
+                        "%s is not a voter at height %d".formatted(key, context.height()));
     }
 
     private Optional<Fault> faultOfLeader(Proposal proposal) {
@@ -199,7 +199,7 @@ public final class ConsensusVerifier {
     private Optional<Fault> faultOfSignature(PublicKey key, Bytes signed, Signature signature) {
         return signatures.verify(key, signed, signature)
                 ? Optional.empty()
-                : fault(Refusal.BAD_SIGNATURE, "the signature of %s does not hold".formatted(key));
+                : fault(Refusal.BAD_SIGNATURE, "the signature of %s is invalid".formatted(key));
     }
 
     /** Tendermint line 28: a prevote quorum for this block in an earlier round. Line 22: none without a valid round. */
@@ -208,12 +208,12 @@ public final class ConsensusVerifier {
         if (validRound.isEmpty()) {
             return proposal.justification().isEmpty()
                     ? Optional.empty()
-                    : fault(Refusal.BAD_JUSTIFICATION, "prevotes without the round of a lock");
+                    : fault(Refusal.BAD_JUSTIFICATION, "the proposal has prevotes but no valid round");
         }
         int claimed = validRound.getAsInt();
         if (claimed < 0 || claimed >= proposal.round()) {
             return fault(
-                    Refusal.BAD_JUSTIFICATION, "round %d is not an earlier one".formatted(claimed));
+                    Refusal.BAD_JUSTIFICATION, "the valid round %d is not an earlier round".formatted(claimed));
         }
         List<PublicKey> voters = proposal.justification().stream().map(Vote::voter).toList();
         Hash block = proposal.block().hash();
@@ -231,7 +231,7 @@ public final class ConsensusVerifier {
                         && vote.choice().equals(VoteTarget.prevote(block));
         return proves
                 ? faultOf(vote).map(fault -> new Fault(Refusal.BAD_JUSTIFICATION, fault.sentence()))
-                : fault(Refusal.BAD_JUSTIFICATION, "a vote in it is for something else");
+                : fault(Refusal.BAD_JUSTIFICATION, "a vote in the proof of lock has the wrong step, round or block");
     }
 
     /** Rejects duplicate voters, which bounds the list by n, before any costly signature check. */

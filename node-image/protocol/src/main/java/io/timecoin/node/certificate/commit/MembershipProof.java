@@ -48,7 +48,7 @@ public final class MembershipProof {
      */
     public Optional<String> take(CertifiedBlock block) {
         if (block.height() < next) {
-            return Optional.of("it does not stand above the one before");
+            return Optional.of("its height is not above that of the previous block");
         }
         Membership deciding = members.afterQuiet(block.height() - next);
         Optional<String> fault =

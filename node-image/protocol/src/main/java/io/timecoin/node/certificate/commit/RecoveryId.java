@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Identifies a recovery record (consensus.md, Recovery). A node that is configured with it accepts the record's blocks,
+ * Identifies a recovery record (recovery.md). A node that is configured with it accepts the record's blocks,
  * which the survivors certified without a quorum. Its text is {@code HEIGHT-SEAL[-SEAL...]}.
  *
  * @param height of the recovery block

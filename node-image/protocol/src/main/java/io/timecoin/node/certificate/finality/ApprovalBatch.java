@@ -10,7 +10,7 @@ import io.timecoin.node.crypto.Signer;
 import java.util.List;
 
 /**
- * A masternode's approval of several transactions under one signature (consensus.md, Finality).
+ * A masternode's approval of several transactions under one signature (finality.md).
  *
  * @param set number of the voter set; the approval is valid only in that set
  * @param tree the Merkle tree of the transactions; the signature covers its root

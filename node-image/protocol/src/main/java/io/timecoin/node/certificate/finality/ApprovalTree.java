@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The Merkle tree over the transactions of an approval batch (consensus.md, Finality). Leaves and inner nodes are
+ * The Merkle tree over the transactions of an approval batch (finality.md). Leaves and inner nodes are
  * domain-separated, and a node without a sibling is promoted unchanged, so no other list has the same root.
  */
 public final class ApprovalTree {

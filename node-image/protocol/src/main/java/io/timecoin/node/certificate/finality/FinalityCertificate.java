@@ -9,7 +9,7 @@ import io.timecoin.node.crypto.Signature;
 import java.util.List;
 
 /**
- * Proves that a transaction is final: approvals from a quorum of one voter set (consensus.md, Finality). Anyone who
+ * Proves that a transaction is final: approvals from a quorum of one voter set (finality.md). Anyone who
  * knows the chain ID and the members of the set can verify it.
  *
  * @param set number of the voter set; the genesis set is 0

@@ -74,10 +74,10 @@ public record FinalityVerifier(
 
     private Optional<String> faultOf(PublicKey voter, Bytes message, Signature signature) {
         if (!members.contains(voter)) {
-            return Optional.of(voter + " is no masternode of the set " + set);
+            return Optional.of(voter + " is not a voter of set " + set);
         }
         return signatures.verify(voter, message, signature)
                 ? Optional.empty()
-                : Optional.of("the signature of " + voter + " does not hold");
+                : Optional.of("the signature of " + voter + " is invalid");
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lists the unconfirmed transactions that a masternode approved in a voter set that has ended (consensus.md, Finality).
+ * Lists the unconfirmed transactions that a masternode approved in a voter set that has ended (finality.md).
  * By signing it, the masternode promises to approve nothing more in that set. Long reports are split into signed parts.
  *
  * @param set number of the voter set that has ended

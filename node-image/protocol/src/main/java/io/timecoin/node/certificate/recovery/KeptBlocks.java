@@ -47,7 +47,7 @@ record KeptBlocks(Genesis genesis, Statement highest, SignatureVerifier signatur
         }
         if (!stated.getFirst().survivors().containsAll(highest.survivors())) {
             throw new RecoveryRefused(
-                    "a statement encloses a record that gave up one of these survivors");
+                    "a statement encloses a record that excludes one of these survivors");
         }
         if (!membershipAtHead(earlier, stated).equals(highest.membership())) {
             throw new RecoveryRefused("a statement encloses a record with other masternodes");

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Describes how a recovery continues the chain and what it puts at risk (consensus.md, Recovery). The plan is a
+ * Describes how a recovery continues the chain and what it puts at risk (recovery.md). The plan is a
  * deterministic function of the survivors' statements.
  *
  * @param survivors the authors of the statements, sorted

@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * One survivor's view of a halted chain, used as input to a recovery (consensus.md, Recovery).
+ * One survivor's view of a halted chain, used as input to a recovery (recovery.md).
  *
  * @param survivors the nodes that recover together, including the author
  * @param intact whether the author's store holds everything that its key has signed

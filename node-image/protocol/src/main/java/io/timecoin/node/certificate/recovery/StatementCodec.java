@@ -158,7 +158,7 @@ final class StatementCodec {
                 return part;
             }
             if (number < 0 || number > parts.size() || !type.isInstance(parts.get(number - 1))) {
-                throw in.malformed("part " + number + " is no earlier " + type.getSimpleName());
+                throw in.malformed("part " + number + " does not refer to an earlier " + type.getSimpleName());
             }
             return type.cast(parts.get(number - 1));
         }

@@ -99,7 +99,7 @@ public final class Applier {
                 return;
             }
         }
-        LOG.info("applies {} {}", desired.getKind(), desired.getMetadata().getName());
+        LOG.info("applying {} {}", desired.getKind(), desired.getMetadata().getName());
         try {
             client.resource(object.stamped())
                     .fieldManager(FIELD_MANAGER)
@@ -247,7 +247,7 @@ public final class Applier {
 
     /** Requests a volume expansion. */
     public void grow(PersistentVolumeClaim claim, String size) {
-        LOG.info("grows {} to {}", claim.getMetadata().getName(), size);
+        LOG.info("expanding {} to {}", claim.getMetadata().getName(), size);
         client.resource(claim)
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
@@ -256,7 +256,7 @@ public final class Applier {
     }
 
     public void delete(HasMetadata object) {
-        LOG.info("deletes {} {}", object.getKind(), object.getMetadata().getName());
+        LOG.info("deleting {} {}", object.getKind(), object.getMetadata().getName());
         client.resource(object).delete();
     }
 
@@ -286,19 +286,19 @@ public final class Applier {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
             }
-            LOG.warn("{} is not deleted: {}", unwanted.getKind(), e.getMessage());
+            LOG.warn("could not delete {}: {}", unwanted.getKind(), e.getMessage());
         }
     }
 
     /** Deletes a Pod with its full grace period, if it still has this UID. */
     public void deletePod(String name, String uid) {
-        LOG.info("deletes Pod {}: another takes its place", name);
+        LOG.info("deleting Pod {} to replace it", name);
         deletion().delete(name, uid);
     }
 
     /** Deletes a Pod with a short grace period, if it still has this UID. */
     public void endPod(String name, String uid) {
-        LOG.info("ends Pod {} within seconds", name);
+        LOG.info("deleting Pod {} with a short grace period", name);
         deletion().end(name, uid);
     }
 
@@ -319,7 +319,7 @@ public final class Applier {
         ObjectMeta metadata = live.getMetadata();
         if (!metadata.getOwnerReferences().equals(owners)
                 || !metadata.getLabels().entrySet().containsAll(labels.entrySet())) {
-            LOG.info("sets labels and owners of {} {}", live.getKind(), metadata.getName());
+            LOG.info("setting labels and owners of {} {}", live.getKind(), metadata.getName());
             try {
                 patchMetadata(
                         live,
@@ -343,7 +343,7 @@ public final class Applier {
      * @throws KubernetesClientException with a conflict status if the object has changed since it was read
      */
     public <T extends HasMetadata> T annotate(T live, String annotation, String value) {
-        LOG.info("annotates {} {}", live.getKind(), live.getMetadata().getName());
+        LOG.info("annotating {} {}", live.getKind(), live.getMetadata().getName());
         return patchMetadata(
                 live,
                 Map.of(

@@ -40,7 +40,7 @@ record PodDeletion(KubernetesClient client, String namespace) {
                     && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
             }
-            LOG.debug("Pod {} is another one by now", name);
+            LOG.debug("Pod {} was already deleted or replaced", name);
         }
     }
 }

@@ -72,7 +72,7 @@ public record ManagedConsole(
                         CONDITION,
                         true,
                         "AsExpected",
-                        "Service %s answers at port %d"
+                        "Service %s is listening on port %d"
                                 .formatted(names().console(), Names.CONSOLE_PORT))
                 : new Finding(
                         CONDITION,

@@ -124,7 +124,7 @@ public record WatchedPods(KubernetesClient client, String namespace, Names names
             throw new RefusedException("the API server rejected the request: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the console stops");
+            throw new InterruptedIOException("the console is shutting down");
         }
     }
 

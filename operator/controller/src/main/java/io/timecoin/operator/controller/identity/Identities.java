@@ -244,7 +244,7 @@ public final class Identities {
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new IncidentException(
                     Incident.Reason.GENESIS_REFUSED,
-                    "the genesis cannot be made: %s; delete this TimeNetwork and create it with a right value"
+                    "cannot create the genesis: %s; delete this TimeNetwork and recreate it with a valid value"
                             .formatted(e.getMessage()));
         }
     }

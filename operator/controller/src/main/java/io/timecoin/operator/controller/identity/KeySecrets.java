@@ -124,7 +124,7 @@ public final class KeySecrets {
         if (secret.isEmpty()) {
             throw new IncidentException(
                     Incident.Reason.KEY_SECRET_MISSING,
-                    "Secret %s is gone, and %s is registered with its key: restore the Secret from a backup; no new key is made, since the old one owns collateral and rewards. Without a backup, see docs/disaster-recovery.md"
+                    "Secret %s is gone, and %s is registered with its key: restore the Secret from a backup; no new key is generated, since the old one owns collateral and rewards. Without a backup, see docs/disaster-recovery.md"
                             .formatted(name, masternode.name()));
         }
         adopt(secret.get(), masternode);
@@ -176,7 +176,7 @@ public final class KeySecrets {
         if (!used.get().equals(wanted)) {
             throw new IncidentException(
                     Incident.Reason.KEY_SOURCE_CHANGED,
-                    "pool %s asks for keys from elsewhere (%s), but %s is registered with the key that it has (%s): set keySecretRef of the pool back; another key needs a network of its own"
+                    "pool %s has a new key source (%s), but %s is registered with its existing key (%s): revert the pool's keySecretRef; a different key needs a new network"
                             .formatted(pool.get().name(), wanted, masternode.name(), used.get()));
         }
     }
@@ -192,7 +192,7 @@ public final class KeySecrets {
                 .orElseThrow(() ->
                         new IncidentException(
                                 Incident.Reason.KEY_MISMATCH,
-                                "Secret %s holds no usable key: restore it from a backup, or delete it so that a new key is made"
+                                "Secret %s holds no usable key: restore it from a backup, or delete it so that a new key is generated"
                                         .formatted(name)));
     }
 
@@ -218,7 +218,7 @@ public final class KeySecrets {
                     .map(text -> Base64.getDecoder().decode(text))
                     .map(bytes -> new String(bytes, StandardCharsets.US_ASCII))
                     .map(MasternodeKey::parse)
-                    .orElseThrow(() -> new IllegalArgumentException("it is not there"));
+                    .orElseThrow(() -> new IllegalArgumentException("it is missing"));
         } catch (IllegalArgumentException e) {
             throw new IncidentException(
                     Incident.Reason.KEYS_NOT_FOUND,

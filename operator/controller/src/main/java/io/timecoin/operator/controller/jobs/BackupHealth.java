@@ -111,7 +111,7 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
                                         CONDITION,
                                         true,
                                         "AsExpected",
-                                        "the last backup was made at " + time),
+                                        "the last backup completed at " + time),
                                 made))
                 .orElseGet(BackupHealth::noneYet);
     }

@@ -134,7 +134,7 @@ public final class Registrations {
         Optional<FundingLease> lease =
                 leases.take(client, network, "time-operator-" + UUID.randomUUID());
         if (lease.isEmpty()) {
-            return Optional.of(new Obstacle(false, "another who spends the network's coins now"));
+            return Optional.of(new Obstacle(false, "another process that is spending the network's coins"));
         }
         try (FundingLease _ = lease.get();
                 RpcClient rpc = new RpcClient(node)) {
@@ -148,7 +148,7 @@ public final class Registrations {
             return step.take(registrar, key);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a node was asked", e);
+            throw new IllegalStateException("interrupted while calling a node", e);
         }
     }
 

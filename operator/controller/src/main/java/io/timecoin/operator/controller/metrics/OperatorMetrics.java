@@ -69,7 +69,7 @@ public final class OperatorMetrics {
                 .forEach(event ->
                         count(
                                 "time.operator.events",
-                                "Decisions told as events, by reason",
+                                "Decisions emitted as events, by reason",
                                 tags.and("reason", event.reason().text())));
         decision.gates().ifPresent(gates -> countGates(gates, tags));
         countEnd(previous, decision, tags);
@@ -120,7 +120,7 @@ public final class OperatorMetrics {
                 .forEach((gate, verdict) ->
                         count(
                                 "time.operator.gate.results",
-                                "Answers of the gates, by gate and result",
+                                "Gate evaluations, by gate and result",
                                 tags.and("gate", gate.text(), "result", word(verdict))));
     }
 

@@ -47,6 +47,6 @@ public final class FundingSecret {
                 .map(text ->
                         new String(Base64.getDecoder().decode(text), StandardCharsets.US_ASCII))
                 .map(MasternodeKey::parse)
-                .orElseThrow(() -> new IllegalArgumentException("it is not there"));
+                .orElseThrow(() -> new IllegalArgumentException("it is missing"));
     }
 }

@@ -176,7 +176,7 @@ public final class Retention {
     /** Returns whether the object was patched. */
     private boolean patch(HasMetadata object, Map<String, ?> patch) {
         String name = object.getKind() + " " + object.getMetadata().getName();
-        LOG.info("applies storage.reclaim to {}", name);
+        LOG.info("applying storage.reclaim to {}", name);
         try {
             client.resource(object)
                     .patch(

@@ -42,7 +42,7 @@ class GeneratedActionsIT {
                     "AwaitingPromotion");
 
     /** A masternode that is stopped for its repair uses up the budget of a wave. */
-    private static final String WAITS_FOR_REPAIR = "(asleep)";
+    private static final String WAITS_FOR_REPAIR = "(hibernated)";
 
     static IntStream seeds() {
         int first = Integer.getInteger("firstSequence", 0);

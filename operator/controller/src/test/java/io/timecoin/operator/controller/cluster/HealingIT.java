@@ -144,9 +144,9 @@ class HealingIT {
 
             assertThat(cluster.awaitCondition("Degraded", "KeySourceChanged").getMessage())
                     .contains(
-                            "pool free asks for keys from elsewhere (Secret other-keys)",
-                            "free-0 is registered with the key that it has (generated)",
-                            "set keySecretRef of the pool back");
+                            "pool free has a new key source (Secret other-keys)",
+                            "free-0 is registered with its existing key (generated)",
+                            "revert the pool's keySecretRef");
             assertThat(cluster.podIds()).isEqualTo(pods);
 
             cluster.apply(TestCluster.YAML, Behaviour.GOOD);

@@ -173,7 +173,7 @@ final class BlocksGate implements Gate {
         return members >= wanted
                 ? Verdict.pass()
                 : Verdict.fail(
-                        "heartbeat of %s since its start known to %d masternodes, wants %d"
+                        "heartbeat of %s since its start known to %d masternodes, expected %d"
                                 .formatted(masternode.name(), members, wanted));
     }
 }

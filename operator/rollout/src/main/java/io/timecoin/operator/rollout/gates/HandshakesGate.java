@@ -29,7 +29,7 @@ final class HandshakesGate implements Gate {
         Network network = trial.network();
         if (network.isShared() && network.connections().countOutside(masternode.name()) == 0) {
             return Verdict.fail(
-                    "%s: connected with none of %s of others"
+                    "%s: connected to none of the %s of other owners"
                             .formatted(
                                     masternode.name(),
                                     Words.count(network.outsiders().size(), "masternode")));
@@ -48,7 +48,7 @@ final class HandshakesGate implements Gate {
                 missing.add(other.name());
             } else if (link.get().count() > 1) {
                 return Verdict.fail(
-                        "%s: %d connections with %s, wants 1"
+                        "%s: %d connections with %s, expected 1"
                                 .formatted(masternode.name(), link.get().count(), other.name()));
             }
         }
@@ -85,7 +85,7 @@ final class HandshakesGate implements Gate {
         Baselines.Handshakes since = Baselines.handshakes(trial).since(from);
         return since.failed() > 0 && !trial.network().isShared()
                 ? Verdict.fail(
-                        "%d of %d failed since %s, wants %s to complete"
+                        "%d of %d failed since %s, expected %s to complete"
                                 .formatted(since.failed(), since.ended(), from.at(), wanted(trial)))
                 : Verdict.fail("a masternode restarted since " + from.at());
     }

@@ -25,7 +25,7 @@ final class MembershipGate implements Gate {
         int counted = active(trial, first.get()).orElse(0);
         if (counted < mesh.size()) {
             return Verdict.fail(
-                    "%s counts %d active masternodes, wants %d"
+                    "%s counts %d active masternodes, expected %d"
                             .formatted(first.get().name(), counted, mesh.size()));
         }
         return Trial.firstProblem(

@@ -16,7 +16,7 @@ final class ReadyGate implements Gate {
         long allowed = trial.spec().rollout().gates().maxHeightLag();
         if (behind > allowed) {
             return Verdict.fail(
-                    "%s is %s behind height %d, wants at most %d"
+                    "%s is %s behind height %d, expected at most %d"
                             .formatted(
                                     masternode.name(),
                                     Words.count(behind, "block"),

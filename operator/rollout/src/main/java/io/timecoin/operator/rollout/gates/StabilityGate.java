@@ -20,7 +20,7 @@ final class StabilityGate implements Gate {
                 trial.eachAnswer((masternode, _) -> judgeLinks(trial, masternode, mesh, wanted));
         if (connections instanceof Verdict.Pass && trial.sinceBaseline().compareTo(wanted) < 0) {
             String message =
-                    "undisturbed for %s, wants %s"
+                    "undisturbed for %s, expected %s"
                             .formatted(Words.of(trial.sinceBaseline()), Words.of(wanted));
             return trial.network().isShared() && haveRunFor(trial, wanted)
                     ? new Verdict.HeldUp(message)
@@ -61,7 +61,7 @@ final class StabilityGate implements Gate {
         }
         if (peer.connectedFor().compareTo(wanted) < 0) {
             return Verdict.fail(
-                    "%s: connected with %s for %s, wants %s"
+                    "%s: connected with %s for %s, expected %s"
                             .formatted(
                                     name, other, Words.of(peer.connectedFor()), Words.of(wanted)));
         }

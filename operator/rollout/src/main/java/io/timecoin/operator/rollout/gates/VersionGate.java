@@ -40,7 +40,7 @@ final class VersionGate implements Gate {
         Instance instance = masternode.instance().get();
         if (!masternode.runs(trial.target().id())) {
             return Verdict.fail(
-                    "%s runs revision %s, wants %s"
+                    "%s runs revision %s, expected %s"
                             .formatted(
                                     masternode.name(), instance.revision(), trial.target().id()));
         }
@@ -59,7 +59,7 @@ final class VersionGate implements Gate {
     }
 
     private static String refused(Masternode masternode, String words) {
-        return masternode.name() + " cannot be made: " + words;
+        return masternode.name() + " cannot be created: " + words;
     }
 
     private static Verdict judgeWaiting(
@@ -150,7 +150,7 @@ final class VersionGate implements Gate {
         }
         if (!trial.target().mayReport(status.version())) {
             return Verdict.fail(
-                    "%s reports version %s, wants %s"
+                    "%s reports version %s, expected %s"
                             .formatted(
                                     masternode.name(), status.version(), trial.target().version()));
         }
@@ -169,7 +169,7 @@ final class VersionGate implements Gate {
     private static Verdict foreign(
             Masternode masternode, String what, String measured, String wanted) {
         return Verdict.failForGood(
-                "%s reports %s %s, wants %s".formatted(masternode.name(), what, measured, wanted));
+                "%s reports %s %s, expected %s".formatted(masternode.name(), what, measured, wanted));
     }
 
     /** Returns the status whose protocol version this node must match, preferably of an unchecked masternode. */

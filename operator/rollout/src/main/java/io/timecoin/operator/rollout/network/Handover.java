@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Measures the progress of the current voters in taking over the coin locks of earlier voter sets (consensus.md,
- * Finality). Until a quorum has finished, a former voter may hold a report without which no payment becomes final.
+ * Measures the progress of the current voters in taking over the coin locks of earlier voter sets (finality.md).
+ * Until a quorum has finished, a former voter may hold a report without which no payment becomes final.
  *
  * @param tookOver voters that are known to have finished
  * @param needed the quorum of the current set

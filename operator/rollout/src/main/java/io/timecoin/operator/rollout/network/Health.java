@@ -42,7 +42,7 @@ public sealed interface Health {
         try {
             NodeStatus status = StatusCodec.parse(json);
             return status.nodeId().isEmpty()
-                    ? new Foreign("the answer names no node")
+                    ? new Foreign("the response has no node ID")
                     : new Answered(status, takenAt, instance);
         } catch (IllegalArgumentException e) {
             return new Foreign(String.valueOf(e.getMessage()));

@@ -11,7 +11,7 @@ public enum Standing {
     /** It responds, but is not synced or has too few peers. */
     IMPAIRED("not synced or too few peers"),
     /** It is hibernated or about to be, for example for a repair. */
-    ASLEEP("asleep"),
+    ASLEEP("hibernated"),
     /** It is not running, or neither the operator nor any responding masternode can reach it. */
     DOWN("down");
 

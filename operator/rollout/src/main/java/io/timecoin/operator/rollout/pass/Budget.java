@@ -76,7 +76,7 @@ public final class Budget {
                                 network.outsiders().stream()
                                         .filter(one -> !one.live())
                                         .map(one ->
-                                                one.name() + " of others " + words(Standing.DOWN)))
+                                                one.name() + " of another owner " + words(Standing.DOWN)))
                         .toList();
         String live =
                 "quorum: %d of %d masternodes live, needs %d"

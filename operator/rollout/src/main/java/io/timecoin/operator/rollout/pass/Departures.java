@@ -100,7 +100,7 @@ public final class Departures {
             return Optional.of("the network is hibernated; set spec.hibernated to false");
         }
         if (input.spec().rollout().paused()) {
-            return Optional.of("spec.rollout.paused holds all changes; set it to false");
+            return Optional.of("spec.rollout.paused blocks all changes; set it to false");
         }
         if (input.isHalted() || network.lacksQuorum()) {
             return Optional.of("the chain is halted, " + Budget.words(network));

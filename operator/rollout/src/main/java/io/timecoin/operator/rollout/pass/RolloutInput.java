@@ -117,7 +117,7 @@ public record RolloutInput(
         return voters <= quorum().spare() || isConfirmed
                 ? Optional.empty()
                 : Optional.of(
-                        "the spec takes away %s, %d of %d masternodes: none leaves before this is confirmed by the annotation %s: \"%d\""
+                        "the spec removes %s, %d of %d masternodes: none is removed until you confirm this with the annotation %s: \"%d\""
                                 .formatted(
                                         Words.few(leaving),
                                         voters,

@@ -42,7 +42,7 @@ final class SleepFindings {
             conditions.yes(
                     ConditionType.HIBERNATED,
                     ConditionReason.AS_EXPECTED,
-                    "asleep: " + Words.few(sleepers.asleep()));
+                    "hibernated: " + Words.few(sleepers.asleep()));
         }
     }
 }

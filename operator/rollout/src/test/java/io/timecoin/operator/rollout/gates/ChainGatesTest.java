@@ -89,7 +89,7 @@ class ChainGatesTest extends OnAHealthyNetwork {
         assertThat(judge().isPassed()).isTrue();
 
         sawHeartbeat("bronze-0", Instant.EPOCH);
-        assertFails("blocks: heartbeat of gold-0 since its start known to 2 masternodes, wants 3");
+        assertFails("blocks: heartbeat of gold-0 since its start known to 2 masternodes, expected 3");
     }
 
     @Test

@@ -24,7 +24,7 @@ class ConnectionGatesTest extends OnAHealthyNetwork {
                 status ->
                         status.withArray("peers").add(status.withArray("peers").get(0).deepCopy()));
 
-        assertFails("handshakes: gold-0: 2 connections with silver-0, wants 1");
+        assertFails("handshakes: gold-0: 2 connections with silver-0, expected 1");
     }
 
     @Test
@@ -55,7 +55,7 @@ class ConnectionGatesTest extends OnAHealthyNetwork {
         assertFails(
                 "handshakes: 1 of 4 failed since "
                         + now.minusSeconds(10)
-                        + ", wants 100% to complete");
+                        + ", expected 100% to complete");
     }
 
     @Test
@@ -74,7 +74,7 @@ class ConnectionGatesTest extends OnAHealthyNetwork {
     void stabilityAsksForTheAgeOfEachConnection() {
         peer("gold-0", peer -> peer.put("connectedSeconds", 3.9));
 
-        assertFails("stability: gold-0: connected with silver-0 for 3.9s, wants 4.0s");
+        assertFails("stability: gold-0: connected with silver-0 for 3.9s, expected 4.0s");
     }
 
     @Test
@@ -96,7 +96,7 @@ class ConnectionGatesTest extends OnAHealthyNetwork {
         baseline =
                 baseline.map(from -> new GateBaseline(now.minusSeconds(3), from.height(), 0, 0, 0));
 
-        assertFails("stability: undisturbed for 3.0s, wants 4.0s");
+        assertFails("stability: undisturbed for 3.0s, expected 4.0s");
     }
 
     @Test
@@ -113,6 +113,6 @@ class ConnectionGatesTest extends OnAHealthyNetwork {
                         one.name(),
                         status -> status.withObject("/consensus").put("activeMasternodes", 3)));
 
-        assertFails("membership: gold-0 counts 3 active masternodes, wants 4");
+        assertFails("membership: gold-0 counts 3 active masternodes, expected 4");
     }
 }

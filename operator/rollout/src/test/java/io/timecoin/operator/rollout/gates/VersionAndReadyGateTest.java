@@ -22,7 +22,7 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
     void versionAsksForTheRevision() {
         change("gold-0", one -> withInstance(one, new Instance("new", "other", now, 0)));
 
-        assertFails("version: gold-0 runs revision other, wants " + Revision.of(spec).id());
+        assertFails("version: gold-0 runs revision other, expected " + Revision.of(spec).id());
     }
 
     @Test
@@ -36,28 +36,28 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
     void versionAsksTheNodeItself() {
         answer("gold-0", status -> status.put("version", "0.9.0"));
 
-        assertFails("version: gold-0 reports version 0.9.0, wants 1.0.0");
+        assertFails("version: gold-0 reports version 0.9.0, expected 1.0.0");
     }
 
     @Test
     void versionFailsForGoodOnAnotherNetwork() {
         answer("gold-0", status -> status.put("network", "Mainnet"));
 
-        assertFailsForGood("version: gold-0 reports network Mainnet, wants Testnet");
+        assertFailsForGood("version: gold-0 reports network Mainnet, expected Testnet");
     }
 
     @Test
     void versionFailsForGoodOnAnotherGenesis() {
         answer("gold-0", status -> status.withObject("/chain").put("genesisHash", "other"));
 
-        assertFailsForGood("version: gold-0 reports genesis other, wants genesis");
+        assertFailsForGood("version: gold-0 reports genesis other, expected genesis");
     }
 
     @Test
     void versionFailsForGoodOnAnotherProtocolThanTheOldNodesSpeak() {
         answer("gold-0", status -> status.put("protocolVersion", 2));
 
-        assertFailsForGood("version: gold-0 reports protocol version 2, wants 1");
+        assertFailsForGood("version: gold-0 reports protocol version 2, expected 1");
     }
 
     @Test
@@ -242,6 +242,6 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
         assertThat(judge().isPassed()).isTrue();
 
         answer("gold-0", status -> status.withObject("/chain").put("height", height() - 2));
-        assertFails("ready: gold-0 is 2 blocks behind height " + height() + ", wants at most 1");
+        assertFails("ready: gold-0 is 2 blocks behind height " + height() + ", expected at most 1");
     }
 }

@@ -16,6 +16,6 @@ class HealthOfAnswerTest {
                                         .startsWith("the answer is not a status"));
         assertThat(Health.ofAnswer("null", Instant.EPOCH, "1")).isInstanceOf(Health.Foreign.class);
         assertThat(Health.ofAnswer("{\"status\":\"UP\"}", Instant.EPOCH, "1"))
-                .isEqualTo(new Health.Foreign("the answer names no node"));
+                .isEqualTo(new Health.Foreign("the response has no node ID"));
     }
 }

@@ -33,8 +33,8 @@ class FailureTest {
                     ANSWERS_SOMETHING_ELSE | version: free-0 runs time-node:1.0.1, which does not answer as a masternode does
                     HANGS            | version: free-0 does not answer, and no masternode is connected with it
                     NEVER_SYNCS      | ready: free-0 is
-                    WRONG_NETWORK    | version: free-0 reports network Mainnet, wants Testnet
-                    WRONG_VERSION    | version: free-0 reports version 0.9.9, wants 1.0.1
+                    WRONG_NETWORK    | version: free-0 reports network Mainnet, expected Testnet
+                    WRONG_VERSION    | version: free-0 reports version 0.9.9, expected 1.0.1
                     NEVER_SIGNS      | blocks: no other masternode saw free-0 sign a block above height
                     """)
     void aBadImageIsStoppedAtTheFirstWaveAndTakenBackWhileBlocksGoOn(

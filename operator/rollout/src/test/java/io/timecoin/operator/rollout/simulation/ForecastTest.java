@@ -107,7 +107,7 @@ class ForecastTest {
         assertThat(plan.steps().getLast().members()).isEqualTo(scenario.network.quorum().members());
         assertThat(plan.permanent())
                 .containsExactly(
-                        "the chain of free-0 is deleted",
+                        "the chain data of free-0 is deleted",
                         "free-0 is deregistered: it must register again to return");
         assertThat(plan(scenario).hasChanges()).isFalse();
     }
@@ -243,7 +243,7 @@ class ForecastTest {
 
         scenario.upgrade("time-node:1.0.1", Behaviour.GOOD);
         assertThat(plan(scenario).held())
-                .containsExactly("spec.hibernated holds everything until it becomes false");
+                .containsExactly("spec.hibernated blocks all changes until it is set to false");
 
         scenario.apply(Networks.withImage(FOUR, "time-node:1.0.1"), Behaviour.GOOD);
         ChangePlan woken = plan(scenario);

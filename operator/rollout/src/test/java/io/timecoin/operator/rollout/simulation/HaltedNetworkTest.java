@@ -35,7 +35,7 @@ class HaltedNetworkTest {
         assertThat(scenario.rollout().wave()).isEqualTo(1);
         assertThat(scenario.told(EventReason.ROLLOUT_STARTED).getLast())
                 .isEqualTo(
-                        "time-node:1.0.1 goes to 4 masternodes all at once: the chain has halted already");
+                        "time-node:1.0.1 rolls out to 4 masternodes all at once: the chain has halted already");
         assertThat(scenario.told(EventReason.QUORUM_REGAINED)).hasSize(1);
     }
 

@@ -44,7 +44,7 @@ class RestartTest {
         assertThat(scenario.network.starts("gold-0")).isEqualTo(gold + 1);
         assertThat(scenario.network.starts("free-0")).isEqualTo(free);
         assertThat(scenario.told(EventReason.ROLLOUT_STARTED).getLast())
-                .isEqualTo("time-node:1.0.0 goes to 1 masternode in 1 wave");
+                .isEqualTo("time-node:1.0.0 rolls out to 1 masternode in 1 wave");
     }
 
     @Test

@@ -31,8 +31,8 @@ class ScalingTest {
                         "Assign gold-1", "Register gold-1", "Assign gold-2", "Register gold-2");
         assertThat(scenario.told(EventReason.MASTERNODE_JOINED))
                 .containsExactly(
-                        "gold-1 is a masternode; quorum: 5 of 5 masternodes live, needs 4",
-                        "gold-2 is a masternode; quorum: 6 of 6 masternodes live, needs 4");
+                        "gold-1 is registered; quorum: 5 of 5 masternodes live, needs 4",
+                        "gold-2 is registered; quorum: 6 of 6 masternodes live, needs 4");
         assertThat(FailureTest.condition(scenario, "Scaled").getStatus()).isEqualTo("True");
         assertThat(scenario.status().scaling()).isNull();
         assertThat(scenario.network.missedSlots()).isEqualTo(missed);
@@ -80,7 +80,7 @@ class ScalingTest {
         assertThat(FailureTest.condition(scenario, "Scaled").getReason()).isEqualTo("Unconfirmed");
         assertThat(scenario.told(EventReason.UNCONFIRMED))
                 .containsExactly(
-                        "the spec takes away silver-0, bronze-0, free-0, 3 of 6 masternodes: none leaves before this is confirmed by the annotation time-coin.io/confirmed-masternodes: \"3\"");
+                        "the spec removes silver-0, bronze-0, free-0, 3 of 6 masternodes: none is removed until you confirm this with the annotation time-coin.io/confirmed-masternodes: \"3\"");
 
         scenario.confirm(4).run(Duration.ofMinutes(1));
         assertThat(members(scenario)).isEqualTo(6);

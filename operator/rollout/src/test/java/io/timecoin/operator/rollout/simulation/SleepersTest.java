@@ -30,13 +30,13 @@ class SleepersTest {
         assertThat(scenario.network.isLive("gold-0")).isFalse();
         assertThat(scenario.network.missedSlots()).isEqualTo(missed);
         assertThat(scenario.status().phase()).isEqualTo(Phase.RUNNING);
-        assertThat(condition(scenario, "Hibernated")).isEqualTo("True AsExpected: asleep: gold-0");
+        assertThat(condition(scenario, "Hibernated")).isEqualTo("True AsExpected: hibernated: gold-0");
         assertThat(condition(scenario, "Degraded")).startsWith("False AsExpected");
         assertThat(condition(scenario, "HandshakesHealthy"))
                 .isEqualTo("True AsExpected: 3/3 connections");
         assertThat(condition(scenario, "Ready"))
                 .isEqualTo(
-                        "True AsExpected: quorum: 3 of 4 masternodes live, needs 3; gold-0 (asleep)");
+                        "True AsExpected: quorum: 3 of 4 masternodes live, needs 3; gold-0 (hibernated)");
 
         scenario.apply(FOUR, Behaviour.GOOD).run(Duration.ofSeconds(20));
 
@@ -58,7 +58,7 @@ class SleepersTest {
         assertThat(condition(scenario, "Hibernated"))
                 .isEqualTo(
                         "False CannotSleep: free-0 keeps running: the quorum cannot tolerate losing another voter;"
-                                + " quorum: 3 of 4 masternodes live, needs 3; gold-0 (asleep), lead-7 keeps running: there is no such"
+                                + " quorum: 3 of 4 masternodes live, needs 3; gold-0 (hibernated), lead-7 keeps running: there is no such"
                                 + " masternode");
 
         scenario.apply(asleep(FOUR, "free-0"), Behaviour.GOOD).run(Duration.ofSeconds(20));

@@ -119,7 +119,7 @@ class WindowTest {
         assertThat(complete(scenario))
                 .isEqualTo(
                         when.equals("now")
-                                ? "False InProgress: wave 1/4: turn of free-0"
+                                ? "False InProgress: wave 1/4: start of the wave with free-0"
                                 : "False OutsideWindow: time-node:1.1.0 waits for rollout.window,"
                                         + " which opens "
                                         + when);
