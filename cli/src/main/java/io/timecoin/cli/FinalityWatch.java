@@ -32,7 +32,7 @@ public final class FinalityWatch implements AutoCloseable {
      */
     public record Outcome(long millis, int approvals, int masternodes) {
         /** Returns a human-readable summary. */
-        public String sentence() {
+        public String describe() {
             return "final in " + millis + " ms, certificate " + approvals + "/" + masternodes;
         }
     }

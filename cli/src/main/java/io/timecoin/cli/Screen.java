@@ -30,12 +30,12 @@ public final class Screen implements AutoCloseable {
     /** A terminal's size in characters. */
     public record Size(int rows, int columns) {
         /** The fallback if the size is unknown. */
-        static final Size USUAL = new Size(24, 80);
+        static final Size DEFAULT = new Size(24, 80);
 
         /** Parses the output of {@code stty size}; some terminals report no size. */
         static Size parse(String text) {
             if (!text.strip().matches("[1-9][0-9]{0,4} [1-9][0-9]{0,4}")) {
-                return USUAL;
+                return DEFAULT;
             }
             String[] numbers = text.strip().split(" ", -1);
             return new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
@@ -53,7 +53,7 @@ public final class Screen implements AutoCloseable {
             return Size.parse(
                     new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
         } catch (IOException withoutStty) {
-            return Size.USUAL;
+            return Size.DEFAULT;
         }
     }
 

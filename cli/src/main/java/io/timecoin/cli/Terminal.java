@@ -19,12 +19,16 @@ import picocli.CommandLine;
  * @param err receives diagnostics and prompts
  * @param interactive whether a user is at a terminal and can be prompted
  * @param in the user's input
- * @param drawing the terminal's capabilities
+ * @param capabilities the terminal's capabilities
  */
 public record Terminal(
-        PrintStream out, PrintStream err, boolean interactive, InputStream in, Drawing drawing) {
+        PrintStream out,
+        PrintStream err,
+        boolean interactive,
+        InputStream in,
+        Capabilities capabilities) {
     /** The capabilities of a terminal. */
-    public enum Drawing {
+    public enum Capabilities {
         /** Not a terminal, or a dumb one. */
         NONE,
         /** Lines can be redrawn in place. */
@@ -33,7 +37,7 @@ public record Terminal(
         COLOURED;
 
         /** Derives the capabilities from TERM and NO_COLOR. */
-        static Drawing of(Map<String, String> environment) {
+        static Capabilities of(Map<String, String> environment) {
             String type = environment.getOrDefault("TERM", "dumb");
             if (type.isEmpty() || type.equals("dumb")) {
                 return NONE;
@@ -44,7 +48,7 @@ public record Terminal(
 
     /** Creates a terminal that can redraw lines if it is interactive. */
     public Terminal(PrintStream out, PrintStream err, boolean interactive, InputStream in) {
-        this(out, err, interactive, in, interactive ? Drawing.PLAIN : Drawing.NONE);
+        this(out, err, interactive, in, interactive ? Capabilities.PLAIN : Capabilities.NONE);
     }
 
     /** Creates a terminal without input. */
@@ -56,13 +60,13 @@ public record Terminal(
     public static Terminal ofProcess() {
         boolean watched =
                 Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
-        Drawing drawing = watched ? Drawing.of(System.getenv()) : Drawing.NONE;
+        Capabilities capabilities = watched ? Capabilities.of(System.getenv()) : Capabilities.NONE;
         return new Terminal(
                 CheckedOutput.standardOutput(),
                 CheckedOutput.standardError(),
                 watched,
                 System.in,
-                drawing);
+                capabilities);
     }
 
     /** Runs a command line and returns its exit code, which is never 0 if its output could not be written. */
@@ -90,8 +94,8 @@ public record Terminal(
     }
 
     /** Whether lines can be redrawn in place. */
-    public boolean redraws() {
-        return drawing != Drawing.NONE;
+    public boolean canRedraw() {
+        return capabilities != Capabilities.NONE;
     }
 
     /** Prints a line to standard output. */
@@ -100,12 +104,12 @@ public record Terminal(
     }
 
     /** Prints a line to standard error. */
-    public void say(String line) {
+    public void printErr(String line) {
         err.println(line);
     }
 
     /** Prompts for confirmation; only {@code y} or {@code yes} confirms. */
-    public boolean agrees(String question) throws IOException {
+    public boolean confirm(String question) throws IOException {
         err.print(question + " [y/N] ");
         err.flush();
         String answer = line().strip();

@@ -4,7 +4,7 @@ import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.WalletException;
 import java.io.IOException;
@@ -22,14 +22,14 @@ public final class TimeCli {
     private TimeCli() {}
 
     public static void main(String[] arguments) {
-        System.exit(run(Machine.ofProcess(), arguments));
+        System.exit(run(CliContext.ofProcess(), arguments));
     }
 
     /** Runs one command and returns its exit code. */
-    public static int run(Machine machine, String... arguments) {
-        Terminal terminal = machine.terminal();
+    public static int run(CliContext context, String... arguments) {
+        Terminal terminal = context.terminal();
         return terminal.execute(
-                TimeCliCommand.commandLine(machine, List.of(arguments))
+                TimeCliCommand.commandLine(context, List.of(arguments))
                         .setExecutionExceptionHandler((failure, _, _) -> report(failure, terminal)),
                 arguments);
     }
@@ -45,7 +45,7 @@ public final class TimeCli {
                     case WalletException wallet -> codeOf(wallet);
                     default -> ExitCode.FAILED;
                 };
-        terminal.say("time-cli: " + describe(failure));
+        terminal.printErr("time-cli: " + describe(failure));
         return code.number();
     }
 

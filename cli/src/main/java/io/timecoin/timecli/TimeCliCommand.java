@@ -6,13 +6,13 @@ import io.timecoin.api.OpenRpc;
 import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.finality.FinalityCommand;
 import io.timecoin.timecli.method.MethodCommand;
-import io.timecoin.timecli.wallet.MasternodeCommand;
-import io.timecoin.timecli.wallet.RequestPayment;
-import io.timecoin.timecli.wallet.Send;
 import io.timecoin.timecli.wallet.WalletCommand;
+import io.timecoin.timecli.wallet.masternode.MasternodeCommand;
+import io.timecoin.timecli.wallet.payment.RequestPayment;
+import io.timecoin.timecli.wallet.payment.Send;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -38,12 +38,12 @@ public final class TimeCliCommand {
     private TimeCliCommand() {}
 
     /** Builds the parser with all subcommands. */
-    public static CommandLine commandLine(Machine machine) {
-        return commandLine(machine, List.of());
+    public static CommandLine commandLine(CliContext context) {
+        return commandLine(context, List.of());
     }
 
     /** Builds only the part of the parser that these arguments need. */
-    static CommandLine commandLine(Machine machine, List<String> arguments) {
+    static CommandLine commandLine(CliContext context, List<String> arguments) {
         List<CommandTree> commands = new ArrayList<>();
         OpenRpc document = OpenRpc.read();
         JsonNode schemas = document.document().at("/components/schemas");
@@ -52,17 +52,17 @@ public final class TimeCliCommand {
                     .map(name ->
                             new CommandTree(
                                     name,
-                                    () -> MethodCommand.of(machine, method, schemas),
+                                    () -> MethodCommand.of(context, method, schemas),
                                     List.of()))
                     .ifPresent(commands::add);
         }
-        commands.add(WalletCommand.tree(machine));
-        commands.add(MasternodeCommand.tree(machine));
+        commands.add(WalletCommand.tree(context));
+        commands.add(MasternodeCommand.tree(context));
         commands.addAll(
                 CommandTree.leaves(
-                        new Send(machine),
-                        new RequestPayment(machine),
-                        new FinalityCommand(machine)));
+                        new Send(context),
+                        new RequestPayment(context),
+                        new FinalityCommand(context)));
         return CommandTree.of(new TimeCliCommand(), commands)
                 .commandLine(arguments)
                 .setCaseInsensitiveEnumValuesAllowed(true);

@@ -1,8 +1,8 @@
 package io.timecoin.timenet;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.TimenetCommand;
-import io.timecoin.timenet.local.Rehearsal;
+import io.timecoin.timenet.local.AotTrainingRun;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine;
@@ -14,20 +14,20 @@ public final class Timenet {
     /** Only runs AOT training if {@code timenet.rehearsal} is set, as the launcher does after a build. */
     public static void main(String[] arguments) throws IOException {
         if (Boolean.getBoolean("timenet.rehearsal")) {
-            Rehearsal.run(Machine.ofProcess(), Timenet::run);
+            AotTrainingRun.run(CliContext.ofProcess(), Timenet::run);
             System.exit(0);
         }
-        System.exit(run(Machine.ofProcess(), arguments));
+        System.exit(run(CliContext.ofProcess(), arguments));
     }
 
     /** Runs one command and returns its exit code. */
-    public static int run(Machine machine, String... arguments) {
-        return machine.terminal()
-                .execute(TimenetCommand.commandLine(machine, List.of(arguments)), arguments);
+    public static int run(CliContext context, String... arguments) {
+        return context.terminal()
+                .execute(TimenetCommand.commandLine(context, List.of(arguments)), arguments);
     }
 
     /** Builds the complete command tree for the given context. */
-    public static CommandLine commandLine(Machine machine) {
-        return TimenetCommand.commandLine(machine);
+    public static CommandLine commandLine(CliContext context) {
+        return TimenetCommand.commandLine(context);
     }
 }

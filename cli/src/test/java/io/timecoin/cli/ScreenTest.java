@@ -42,8 +42,8 @@ class ScreenTest {
         "dumb, '', NONE",
         "'', '', NONE"
     })
-    void variablesSayWhatMayBeDrawn(String type, String noColour, Terminal.Drawing expected) {
-        assertThat(Terminal.Drawing.of(Map.of("TERM", type, "NO_COLOR", noColour)))
+    void variablesSayWhatMayBeDrawn(String type, String noColour, Terminal.Capabilities expected) {
+        assertThat(Terminal.Capabilities.of(Map.of("TERM", type, "NO_COLOR", noColour)))
                 .isEqualTo(expected);
     }
 }

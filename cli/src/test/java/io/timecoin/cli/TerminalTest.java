@@ -16,22 +16,22 @@ class TerminalTest {
     @ParameterizedTest
     @ValueSource(strings = {"y\n", "YES\r\n", " y"})
     void yesIsYes(String answer) throws IOException {
-        assertThat(terminal(answer).agrees("Send it?")).isTrue();
+        assertThat(terminal(answer).confirm("Send it?")).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "no\n", "yesterday\n", "\ny\n"})
     void nothingElseIsYes(String answer) throws IOException {
-        assertThat(terminal(answer).agrees("Send it?")).isFalse();
+        assertThat(terminal(answer).confirm("Send it?")).isFalse();
     }
 
     @Test
     void eachQuestionHasItsLine() throws IOException {
         Terminal terminal = terminal("y\nn\ny\n");
 
-        assertThat(terminal.agrees("first?")).isTrue();
-        assertThat(terminal.agrees("second?")).isFalse();
-        assertThat(terminal.agrees("third?")).isTrue();
+        assertThat(terminal.confirm("first?")).isTrue();
+        assertThat(terminal.confirm("second?")).isFalse();
+        assertThat(terminal.confirm("third?")).isTrue();
     }
 
     private static Terminal terminal(String typed) {

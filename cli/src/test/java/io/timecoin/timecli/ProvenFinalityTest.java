@@ -3,8 +3,8 @@ package io.timecoin.timecli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
 import io.timecoin.node.certificate.commit.SignedBytes;
 import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.finality.Approval;
@@ -183,15 +183,15 @@ class ProvenFinalityTest {
     }
 
     private int run() {
-        Machine machine =
-                new Machine(
+        CliContext context =
+                new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
                         Path.of("java"),
                         Optional.empty(),
                         Clock.systemUTC(),
                         new Terminal(stream(), stream(), false));
         return TimeCli.run(
-                machine,
+                context,
                 "finality",
                 TXID.toHex(),
                 "--genesis",

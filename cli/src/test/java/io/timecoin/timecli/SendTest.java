@@ -2,7 +2,7 @@ package io.timecoin.timecli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.Waiting;
+import io.timecoin.cli.Poller;
 import io.timecoin.node.chain.Address;
 import io.timecoin.wallet.Spending;
 import io.timecoin.wallet.WalletFile;
@@ -195,7 +195,7 @@ class SendTest {
         try (WalletFile _ = shell.open()) {
             Thread.ofPlatform().start(send);
             assertThat(
-                            Waiting.until(
+                            Poller.until(
                                     Duration.ofMinutes(1),
                                     () -> shell.err().contains("waiting for another program")))
                     .isTrue();

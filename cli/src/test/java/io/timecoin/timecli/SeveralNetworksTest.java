@@ -3,14 +3,14 @@ package io.timecoin.timecli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Assignment;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.ProcessRecord;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.Assignment;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.ProcessRecord;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
@@ -35,15 +35,15 @@ import org.junit.jupiter.api.io.TempDir;
 class SeveralNetworksTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Path folder;
-    private final Machine machine;
+    private final CliContext context;
     private final StubNode alpha;
     private final StubNode beta;
 
     SeveralNetworksTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        this.machine =
-                new Machine(
+        this.context =
+                new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
                         Path.of("java"),
                         Optional.empty(),
@@ -62,7 +62,7 @@ class SeveralNetworksTest {
 
     @Test
     void networkThatIsNamedIsAsked() {
-        assertThat(TimeCli.run(machine, "get-block-count", "-n", "beta")).isZero();
+        assertThat(TimeCli.run(context, "get-block-count", "-n", "beta")).isZero();
 
         assertThat(printed()).isEqualTo("7\n");
         assertThat(beta.calls()).containsExactly("getblockcount[]");
@@ -71,7 +71,7 @@ class SeveralNetworksTest {
 
     @Test
     void whichNetworkIsMeantIsAskedBackWithTheChoices() {
-        assertThat(TimeCli.run(machine, "get-block-count")).isEqualTo(2);
+        assertThat(TimeCli.run(context, "get-block-count")).isEqualTo(2);
 
         assertThat(printed()).contains("-n alpha, -n beta");
         assertThat(alpha.calls()).isEmpty();
@@ -92,7 +92,7 @@ class SeveralNetworksTest {
         List<String> all = new ArrayList<>(List.of("wallet"));
         all.addAll(List.of(command));
         all.addAll(List.of("--passphrase-file", folder.resolve("passphrase").toString()));
-        return TimeCli.run(machine, all.toArray(String[]::new));
+        return TimeCli.run(context, all.toArray(String[]::new));
     }
 
     private String printed() {
@@ -110,7 +110,7 @@ class SeveralNetworksTest {
                 "{\"hash\":\"%s\",\"settings\":%s}".formatted(genesis.hash(), genesis.toJson()));
         node.answer("getblockcount", "7");
         node.answer("listunspent", "[]");
-        NetworkFolder network = machine.networks().network(name);
+        NetworkFolder network = context.networks().network(name);
         network.setDesired(TestNetworks.withImage("time-node:1.0.0"));
         StateFiles.writeText(network.genesis(), genesis.toJson());
         StateFiles.write(network.ports(), new PortBlock(URI.create(node.url()).getPort() - 1));

@@ -27,7 +27,7 @@ class TimeCliTest extends WithStubNode {
                         .flatMap(Optional::stream)
                         .toList();
 
-        assertThat(TimeCliCommand.commandLine(machine).getSubcommands().keySet())
+        assertThat(TimeCliCommand.commandLine(context).getSubcommands().keySet())
                 .containsAll(commands)
                 .contains("wallet", "send", "send-to-address");
     }

@@ -88,7 +88,7 @@ class WalletCommandsTest extends WithStubNode {
 
         int code =
                 TimeCli.run(
-                        machine,
+                        context,
                         "wallet",
                         "new-address",
                         "-w",

@@ -2,8 +2,8 @@ package io.timecoin.timecli;
 
 import io.timecoin.cli.FullDisk;
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.wallet.CheapWallets;
 import io.timecoin.wallet.Mnemonic;
@@ -108,8 +108,8 @@ final class WalletShell implements AutoCloseable {
     private int execute(Optional<String> typed, List<String> arguments) {
         results.reset();
         besides.reset();
-        Machine machine =
-                new Machine(
+        CliContext context =
+                new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
                         Path.of("java"),
                         Optional.empty(),
@@ -123,7 +123,7 @@ final class WalletShell implements AutoCloseable {
         List<String> all = new ArrayList<>(arguments);
         all.addAll(List.of("-w", wallet().toString()));
         all.addAll(List.of("--passphrase-file", folder.resolve("passphrase").toString()));
-        return TimeCli.run(machine, all.toArray(String[]::new));
+        return TimeCli.run(context, all.toArray(String[]::new));
     }
 
     String out() {

@@ -1,8 +1,8 @@
 package io.timecoin.timecli;
 
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Bytes;
@@ -38,13 +38,13 @@ abstract class WithStubNode {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     final Path folder;
     final StubNode node;
-    final Machine machine;
+    final CliContext context;
 
     WithStubNode(Path folder) throws IOException {
         this.folder = folder;
         this.node = new StubNode();
-        this.machine =
-                new Machine(
+        this.context =
+                new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
                         Path.of("java"),
                         Optional.empty(),
@@ -68,13 +68,13 @@ abstract class WithStubNode {
         List<String> all = new ArrayList<>(List.of("wallet"));
         all.addAll(List.of(arguments));
         all.addAll(List.of("-w", file("wallet"), "--passphrase-file", file("passphrase")));
-        return TimeCli.run(machine, all.toArray(String[]::new));
+        return TimeCli.run(context, all.toArray(String[]::new));
     }
 
     int run(String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--rpc-url", node.url(), "--rpc-cookie", file("cookie")));
-        return TimeCli.run(machine, all.toArray(String[]::new));
+        return TimeCli.run(context, all.toArray(String[]::new));
     }
 
     String file(String name) {

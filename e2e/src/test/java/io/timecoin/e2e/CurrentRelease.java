@@ -1,7 +1,7 @@
 package io.timecoin.e2e;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.StateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -49,7 +49,7 @@ final class HostNetwork implements AutoCloseable {
     void start(Path given, String packaged) throws IOException {
         TimeNetwork document = TimeNetworkCodec.parse(SPEC);
         List<KeyedMasternode> masternodes = new ArrayList<>();
-        for (Masternodes.Wanted wanted : Masternodes.of(document.getSpec())) {
+        for (Masternodes.Desired wanted : Masternodes.of(document.getSpec())) {
             MasternodeKey key = MasternodeKey.generate();
             masternodes.add(new KeyedMasternode(wanted, key.publicKey()));
             Files.writeString(given.resolve(wanted.name() + ".pem"), key.pem());

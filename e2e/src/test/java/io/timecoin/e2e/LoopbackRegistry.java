@@ -14,7 +14,7 @@ import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.timecoin.timenet.image.Processor;
+import io.timecoin.timenet.image.Architecture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -117,7 +117,7 @@ final class LoopbackRegistry implements AutoCloseable {
     /** Pushes a base image for this machine's architecture, and returns its name. */
     String pushBase(JibContainerBuilder base) throws Exception {
         String java = address() + "/java:25";
-        base.setPlatforms(Set.of(new Platform(Processor.here().label(), "linux")))
+        base.setPlatforms(Set.of(new Platform(Architecture.current().label(), "linux")))
                 .addEnvironmentVariable("JAVA_VERSION", "25")
                 .containerize(
                         Containerizer.to(RegistryImage.named(java))
@@ -128,7 +128,7 @@ final class LoopbackRegistry implements AutoCloseable {
     /** Pulls an image into an archive under the same name. */
     void pull(String image, Path archive) throws Exception {
         Jib.from(RegistryImage.named(image))
-                .setPlatforms(Set.of(new Platform(Processor.here().label(), "linux")))
+                .setPlatforms(Set.of(new Platform(Architecture.current().label(), "linux")))
                 .containerize(
                         Containerizer.to(TarImage.at(archive).named(image))
                                 .setBaseImageLayersCache(archive.resolveSibling("pulled-layers"))
@@ -154,7 +154,7 @@ final class LoopbackRegistry implements AutoCloseable {
                                 image.type,
                                 digest(image.bytes),
                                 image.bytes.length,
-                                Processor.here().label());
+                                Architecture.current().label());
         contents.put(
                 "/v2/java/manifests/index",
                 new Content(type, index.getBytes(StandardCharsets.UTF_8)));

@@ -2,8 +2,8 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.ProcessRecord;
+import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.cli.context.ProcessRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

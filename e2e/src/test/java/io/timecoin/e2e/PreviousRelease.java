@@ -2,8 +2,8 @@ package io.timecoin.e2e;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.Directories;
+import io.timecoin.cli.context.StateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -3,15 +3,15 @@ package io.timecoin.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Networks;
-import io.timecoin.cli.machine.PortClaim;
-import io.timecoin.cli.machine.Processes;
+import io.timecoin.cli.context.Directories;
+import io.timecoin.cli.context.Networks;
+import io.timecoin.cli.context.PortClaim;
+import io.timecoin.cli.context.Processes;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.ImageBuild;
 import io.timecoin.timenet.image.ImageStore;
-import io.timecoin.timenet.image.Processor;
 import io.timecoin.timenet.image.Training;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +98,7 @@ class ReleaseIT {
         Path install = folder.resolve("unpacked/time-1.2.0");
         Path natives = install.resolve("lib/time-coin").resolve(Distribution.NATIVES);
         Files.createSymbolicLink(
-                natives.resolveSibling("native-" + Processor.here().label()),
+                natives.resolveSibling("native-" + Architecture.current().label()),
                 natives.getFileName());
         Path archive = home.resolve("node.tar");
         try (LoopbackRegistry images = new LoopbackRegistry(home)) {

@@ -1,7 +1,7 @@
 package io.timecoin.e2e;
 
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.container.ImageArchives;
 import io.timecoin.timenet.container.JavaRuntime;
@@ -18,8 +18,8 @@ public final class SharedImages {
     private SharedImages() {}
 
     /** This machine with folders of its own: images of this build, and nothing of the user's clusters. */
-    public static Machine machine() {
-        return Machine.ofProcess().in(Path.of("target", "timenet").toAbsolutePath());
+    public static CliContext machine() {
+        return CliContext.ofProcess().in(Path.of("target", "timenet").toAbsolutePath());
     }
 
     /** Where images of this build are kept, and what many of them share. */
@@ -35,12 +35,12 @@ public final class SharedImages {
         private static final Path FOLDER = build();
 
         private static Path build() {
-            Machine machine = machine();
-            ImageSource source = new ImageSource(machine);
+            CliContext context = machine();
+            ImageSource source = new ImageSource(context);
             for (String version : List.of("1.2.0", "1.2.1")) {
                 source.build(new ImageReference("time-node", version), Map.of());
             }
-            return machine.directories().images();
+            return context.directories().images();
         }
     }
 
@@ -80,6 +80,7 @@ public final class SharedImages {
 
     /** The Java runtime of container images. */
     static synchronized JavaRuntime javaRuntime() throws IOException {
-        return JavaRuntime.linkedIn(folder().resolve(".containers"), machine().terminal()::say);
+        return JavaRuntime.linkedIn(
+                folder().resolve(".containers"), machine().terminal()::printErr);
     }
 }

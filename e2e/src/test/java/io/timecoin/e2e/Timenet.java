@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
+import io.timecoin.cli.context.NetworkFolder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.timecli.TimeCli;
-import io.timecoin.timenet.local.SupervisorProcess;
+import io.timecoin.timenet.local.process.SupervisorProcess;
 import io.timecoin.tools.release.Release;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -221,14 +221,14 @@ public final class Timenet {
     /** The whole TimeNetwork as {@code timenet status -o json} prints it. Tests poll this, so it runs in their JVM. */
     TimeNetwork status() {
         ByteArrayOutputStream json = new ByteArrayOutputStream();
-        Machine machine =
-                new Machine(
+        CliContext context =
+                new CliContext(
                         directories(),
                         Path.of(Launcher.JAVA),
                         Optional.of(Launcher.HOME),
                         Clock.systemUTC(),
                         new Terminal(new PrintStream(json, true, UTF_8), System.err, false));
-        io.timecoin.timenet.Timenet.run(machine, "status", "-o", "json");
+        io.timecoin.timenet.Timenet.run(context, "status", "-o", "json");
         return TimeNetworkCodec.parse(json.toString(UTF_8));
     }
 

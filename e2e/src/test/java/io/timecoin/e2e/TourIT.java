@@ -2,9 +2,9 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.docs.PageCommand;
 import java.io.IOException;
 import java.nio.file.Files;

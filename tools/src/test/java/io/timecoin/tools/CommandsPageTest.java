@@ -2,7 +2,7 @@ package io.timecoin.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.app.Main;
 import io.timecoin.timecli.TimeCliCommand;
 import io.timecoin.tools.bench.BenchCommand;
@@ -30,12 +30,12 @@ class CommandsPageTest {
 
     @Test
     void thePageShowsTheHelpOfEveryCommand() throws IOException {
-        Machine machine = Machine.ofProcess();
+        CliContext context = CliContext.ofProcess();
         StringBuilder commands = new StringBuilder();
         List.of(
-                        BenchCommand.timenetWithBenchmarks(machine),
-                        Release.commandLine(machine),
-                        TimeCliCommand.commandLine(machine),
+                        BenchCommand.timenetWithBenchmarks(context),
+                        Release.commandLine(context),
+                        TimeCliCommand.commandLine(context),
                         Main.commandLine())
                 .forEach(program -> describe(program.setUsageHelpWidth(WIDTH), "##", commands));
         String page = Files.readString(PAGE);

@@ -3,7 +3,7 @@ package io.timecoin.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.docs.ManualCommands;
 import io.timecoin.docs.ManualCommands.Written;
 import io.timecoin.timecli.TimeCliCommand;
@@ -24,7 +24,7 @@ class ManualCommandsTest {
     /** How the launcher asks for the commands that it carries out itself. */
     private static final Pattern OF_THE_LAUNCHER = Pattern.compile("\"\\$\\{1:-}\" = (\\w+)");
 
-    private final Machine machine = Machine.ofProcess();
+    private final CliContext context = CliContext.ofProcess();
 
     @Test
     void commandsOfTimenetAreTaken() throws IOException {
@@ -40,7 +40,7 @@ class ManualCommandsTest {
                         .toList();
 
         assertThat(commands).hasSizeGreaterThan(20);
-        CommandLine program = BenchCommand.timenetWithBenchmarks(machine);
+        CommandLine program = BenchCommand.timenetWithBenchmarks(context);
         commands.forEach(command -> assertTaken(program, command));
     }
 
@@ -49,7 +49,7 @@ class ManualCommandsTest {
         List<Written> commands = ManualCommands.of(PROJECT, "time-cli");
 
         assertThat(commands).hasSizeGreaterThan(15);
-        CommandLine program = TimeCliCommand.commandLine(machine);
+        CommandLine program = TimeCliCommand.commandLine(context);
         commands.forEach(command -> assertTaken(program, command));
     }
 

@@ -2,7 +2,7 @@ package io.timecoin.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.TimeCliCommand;
 import io.timecoin.tools.bench.BenchCommand;
 import io.timecoin.tools.release.Release;
@@ -25,10 +25,10 @@ class ReleasedCommandsTest {
 
     @Test
     void everyReleasedCommandIsThereWithItsArgumentsAndExitCodes() throws IOException {
-        Machine machine = Machine.ofProcess();
-        add("timenet", BenchCommand.timenetWithBenchmarks(machine));
-        add("timenet release", Release.commandLine(machine));
-        add("time-cli", TimeCliCommand.commandLine(machine));
+        CliContext context = CliContext.ofProcess();
+        add("timenet", BenchCommand.timenetWithBenchmarks(context));
+        add("timenet release", Release.commandLine(context));
+        add("time-cli", TimeCliCommand.commandLine(context));
         if (Boolean.getBoolean("released.update")) {
             Files.write(RELEASED, today);
         }

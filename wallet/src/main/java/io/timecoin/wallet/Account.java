@@ -66,7 +66,7 @@ public final class Account {
         Wallet wallet = file.wallet();
         Set<Hash> equal =
                 wallet.orders().stream()
-                        .filter(request::asksTheSameAs)
+                        .filter(request::isSameRequestAs)
                         .flatMap(order -> order.txids().stream())
                         .collect(Collectors.toSet());
         List<TxOutput> outputs =
@@ -99,7 +99,7 @@ public final class Account {
             }
         }
         Order order = request.id().flatMap(file.wallet()::order).orElse(request);
-        if (!order.asksTheSameAs(request)) {
+        if (!order.isSameRequestAs(request)) {
             throw new WalletException(
                     WalletException.Reason.BAD_INPUT,
                     "the id "
@@ -158,7 +158,7 @@ public final class Account {
      */
     public Receipt send(Quote quote, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
-        requireNoRival(quote.plan().coins());
+        requireNoConflict(quote.plan().coins());
         List<PendingSpend> signed = new ArrayList<>();
         List<Order.Part> parts = new ArrayList<>(quote.order().parts());
         for (PaymentPlan.Draft draft : quote.plan().drafts()) {
@@ -193,14 +193,14 @@ public final class Account {
      */
     public Map<Hash, SpendOutcome> send(List<Coin> coins, List<TxOutput> outputs, Duration timeout)
             throws WalletException, NodeException, InterruptedException, IOException {
-        requireNoRival(coins);
+        requireNoConflict(coins);
         PendingSpend spend = sign(coins, outputs);
         file.update(content -> content.withPending(spend));
         return outbox.deliver(List.of(spend), timeout, true);
     }
 
     /** A double spend may freeze a coin permanently, so the node is queried again just before signing. */
-    private void requireNoRival(List<Coin> coins)
+    private void requireNoConflict(List<Coin> coins)
             throws WalletException, NodeException, InterruptedException {
         Set<OutPoint> free =
                 node.outputs(coins.stream().map(Coin::owner).collect(Collectors.toSet())).stream()

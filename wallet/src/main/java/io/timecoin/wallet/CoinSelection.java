@@ -42,7 +42,7 @@ public final class CoinSelection {
                         first(ascending, amount),
                         first(ascending.reversed(), amount))
                 .flatMap(Optional::stream)
-                .map(chosen -> withoutNeedless(chosen, amount))
+                .map(chosen -> withoutRedundant(chosen, amount))
                 .flatMap(chosen -> settle(chosen, amount).stream())
                 .min(
                         Comparator.comparingLong(Payment::fee)
@@ -114,7 +114,7 @@ public final class CoinSelection {
     }
 
     /** Drops every coin that the payment does not need, largest first. */
-    private static List<Coin> withoutNeedless(List<Coin> chosen, long amount) {
+    private static List<Coin> withoutRedundant(List<Coin> chosen, long amount) {
         List<Coin> kept = new ArrayList<>(chosen);
         for (Coin coin : largestFirst(chosen)) {
             List<Coin> rest = kept.stream().filter(other -> !other.equals(coin)).toList();

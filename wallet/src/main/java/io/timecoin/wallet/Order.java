@@ -77,7 +77,7 @@ public record Order(
         return parts.stream().mapToLong(Part::fee).sum();
     }
 
-    boolean asksTheSameAs(Order other) {
+    boolean isSameRequestAs(Order other) {
         return sweep == other.sweep && byAddress(recipients).equals(byAddress(other.recipients));
     }
 

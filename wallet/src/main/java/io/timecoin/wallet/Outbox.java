@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
  */
 public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<String> progress) {
     /** Finality usually takes a few milliseconds, so polling starts fast and slows down. */
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(2);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofMillis(500);
 
     /**
      * Asks the node about the pending transactions, and drops those that are final or have failed. Submits nothing.
@@ -47,7 +47,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         }
         Set<OutPoint> unspent = unspent(unknown);
         for (PendingSpend spend : unknown) {
-            byInputs(spend, unspent)
+            outcomeFromInputs(spend, unspent)
                     .filter(outcome -> !(outcome instanceof SpendOutcome.Pending))
                     .ifPresent(outcome -> decided.put(spend.txid(), outcome));
         }
@@ -101,14 +101,14 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     private SpendOutcome deliver(PendingSpend spend, Duration timeout, boolean unsent)
             throws InterruptedException {
         Instant deadline = pace.now().plus(timeout);
-        Duration pause = FIRST_PAUSE;
+        Duration pause = INITIAL_BACKOFF;
         for (boolean first = true; ; first = false) {
             SpendOutcome outcome = attempt(spend, first, first && unsent);
             if (!(outcome instanceof SpendOutcome.Pending) || !pace.now().isBefore(deadline)) {
                 return outcome;
             }
             pace.sleep(pause);
-            pause = Collections.min(List.of(pause.multipliedBy(3).dividedBy(2), LONGEST_PAUSE));
+            pause = Collections.min(List.of(pause.multipliedBy(3).dividedBy(2), MAX_BACKOFF));
         }
     }
 
@@ -138,7 +138,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
         return switch (refusal.kind()) {
             // Another node, on a newer rule set, may have accepted an earlier submission.
             case INVALID -> unsent ? new SpendOutcome.Failed(refusal.message()) : pending;
-            case INPUT -> byInputs(spend, unspent(List.of(spend))).orElse(pending);
+            case INPUT -> outcomeFromInputs(spend, unspent(List.of(spend))).orElse(pending);
             case TEMPORARY -> pending;
         };
     }
@@ -168,7 +168,7 @@ public record Outbox(WalletFile file, WalletNode node, Pace pace, Consumer<Strin
     }
 
     /** Infers a transaction's outcome from the state of its inputs; empty if all are unspent. */
-    private Optional<SpendOutcome> byInputs(PendingSpend spend, Set<OutPoint> unspent)
+    private Optional<SpendOutcome> outcomeFromInputs(PendingSpend spend, Set<OutPoint> unspent)
             throws NodeException, InterruptedException {
         for (OutPoint input : spend.transaction().spends()) {
             Optional<Hash> spender =

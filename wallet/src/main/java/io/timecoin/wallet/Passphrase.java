@@ -11,7 +11,7 @@ import java.util.SequencedSet;
 /** Normalizes a passphrase into key derivation input that is independent of keyboard, locale and file format. */
 final class Passphrase {
     /** The replacement character, which marks input that was decoded with the wrong charset. */
-    private static final char LOST = '\uFFFD';
+    private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -25,7 +25,7 @@ final class Passphrase {
      */
     static Bytes encode(char[] passphrase) throws WalletException {
         String text = new String(passphrase);
-        if (text.indexOf(LOST) >= 0 || !Bytes.utf8(text).toUtf8().equals(text)) {
+        if (text.indexOf(REPLACEMENT_CHARACTER) >= 0 || !Bytes.utf8(text).toUtf8().equals(text)) {
             throw new WalletException(
                     Reason.BAD_INPUT,
                     "the passphrase has characters that cannot be read in this locale: set"
@@ -40,7 +40,7 @@ final class Passphrase {
      * Returns the encodings that release 1.0.0 may have used. It did not normalize or strip the newline and byte-order
      * mark, and it decoded variables and terminals as ASCII or ISO 8859-1 if the locale said so.
      */
-    static SequencedSet<Bytes> olderEncodings(char[] passphrase) throws WalletException {
+    static SequencedSet<Bytes> legacyEncodings(char[] passphrase) throws WalletException {
         Bytes now = encode(passphrase);
         Bytes given = Bytes.utf8(new String(passphrase));
         Bytes line = now.concat(Bytes.utf8("\n"));

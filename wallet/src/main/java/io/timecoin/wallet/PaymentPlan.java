@@ -70,13 +70,14 @@ public record PaymentPlan(List<Draft> drafts) {
             if (largest.size() == left.size()) {
                 throw CoinSelection.insufficient(coins, Recipient.total(recipients));
             }
-            drafts.add(useUp(largest, unpaid));
+            drafts.add(spendAll(largest, unpaid));
             left = left.subList(largest.size(), left.size());
         }
     }
 
     /** Spends all these coins on the first recipients in the queue. Neither a partial payment nor its rest is dust. */
-    private static Draft useUp(List<Coin> coins, Deque<Recipient> unpaid) throws WalletException {
+    private static Draft spendAll(List<Coin> coins, Deque<Recipient> unpaid)
+            throws WalletException {
         long room = CoinSelection.payAll(coins).amount();
         List<Recipient> paid = new ArrayList<>();
         while (unpaid.getFirst().amount() <= room) {

@@ -32,7 +32,7 @@ final class WalletCipher {
      */
     record Cost(int memoryKib, int iterations) {
         /** The second recommended option of RFC 9106 §4: 64 MiB and three passes; about half a second. */
-        static final Cost USUAL = new Cost(64 * 1_024, 3);
+        static final Cost DEFAULT = new Cost(64 * 1_024, 3);
 
         /** Limits the cost, so that a crafted file cannot exhaust the machine's memory. */
         private static final int MAX_MEMORY_KIB = 1 << 20;

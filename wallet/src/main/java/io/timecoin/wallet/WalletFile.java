@@ -106,7 +106,7 @@ public final class WalletFile implements AutoCloseable {
      */
     public static WalletFile create(Path file, Wallet wallet, char[] passphrase)
             throws WalletException, IOException {
-        return create(file, wallet, passphrase, WalletCipher.Cost.USUAL);
+        return create(file, wallet, passphrase, WalletCipher.Cost.DEFAULT);
     }
 
     static WalletFile create(Path path, Wallet wallet, char[] passphrase, WalletCipher.Cost cost)
@@ -183,7 +183,9 @@ public final class WalletFile implements AutoCloseable {
         try {
             JsonNode json = readJson(file);
             Optional<WalletFile> opened = decrypt(file, lock, json, secret);
-            return opened.isPresent() ? opened.get() : renew(file, lock, json, passphrase, certain);
+            return opened.isPresent()
+                    ? opened.get()
+                    : reencryptLegacy(file, lock, json, passphrase, certain);
         } catch (IllegalArgumentException e) {
             lock.close();
             throw new WalletException(Reason.DAMAGED, file + ": " + e.getMessage(), e);
@@ -193,10 +195,10 @@ public final class WalletFile implements AutoCloseable {
         }
     }
 
-    private static WalletFile renew(
+    private static WalletFile reencryptLegacy(
             Path file, FileChannel lock, JsonNode json, char[] passphrase, BooleanSupplier certain)
             throws WalletException, IOException {
-        for (Bytes older : Passphrase.olderEncodings(passphrase)) {
+        for (Bytes older : Passphrase.legacyEncodings(passphrase)) {
             Optional<WalletFile> opened = decrypt(file, lock, json, older);
             if (opened.isPresent()) {
                 if (!certain.getAsBoolean()) {
@@ -333,7 +335,8 @@ public final class WalletFile implements AutoCloseable {
         if (!taken) {
             channel.close();
             throw new WalletException(
-                    Reason.IN_USE, "another program has " + file + " open: wait for it to finish, or stop it");
+                    Reason.IN_USE,
+                    "another program has " + file + " open: wait for it to finish, or stop it");
         }
         return channel;
     }

@@ -7,8 +7,8 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Typed;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.InputParser;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.certificate.finality.FinalityVerifier;
@@ -46,7 +46,7 @@ public final class FinalityCommand implements Callable<Integer> {
     /** Number of the genesis masternode set; later sets are derived from the chain. */
     private static final long GENESIS_SET = 0;
 
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
 
@@ -88,13 +88,13 @@ public final class FinalityCommand implements Callable<Integer> {
         }
     }
 
-    public FinalityCommand(Machine machine) {
-        this.machine = machine;
+    public FinalityCommand(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        Hash id = Typed.transactionId(txid);
+        Hash id = InputParser.transactionId(txid);
         Genesis network = genesis();
         FinalityCertificate proof = parse(certificateText(id));
         MemberSet masternodes = masternodes(network, proof.set());
@@ -102,7 +102,7 @@ public final class FinalityCommand implements Callable<Integer> {
         int approvals = proof.approvals().size();
         int members = masternodes.size();
         if (output.isText()) {
-            machine.terminal()
+            context.terminal()
                     .print(
                             fault.map(reason -> "not proven: " + reason)
                                     .orElse(
@@ -119,7 +119,7 @@ public final class FinalityCommand implements Callable<Integer> {
                             .put("masternodes", members)
                             .put("genesis", network.hash().toHex());
             fault.ifPresent(reason -> result.put("fault", reason));
-            output.print(machine.terminal(), result);
+            output.print(context.terminal(), result);
         }
         return (fault.isEmpty() ? ExitCode.OK : ExitCode.FAILED).number();
     }
@@ -138,10 +138,10 @@ public final class FinalityCommand implements Callable<Integer> {
         if (set == GENESIS_SET) {
             return network.memberSet();
         }
-        try (RpcClient client = node.client(machine)) {
+        try (RpcClient client = node.client(context)) {
             return (genesis.isEmpty() && recoveries.isEmpty()
-                            ? ProvenSets.trusting(network, client)
-                            : new ProvenSets(network, client, recoveries))
+                            ? MemberSetVerifier.trusting(network, client)
+                            : new MemberSetVerifier(network, client, recoveries))
                     .of(set);
         }
     }
@@ -150,7 +150,7 @@ public final class FinalityCommand implements Callable<Integer> {
         if (genesis.isPresent()) {
             return SavedResult.genesis(genesis.get());
         }
-        try (RpcClient client = node.client(machine)) {
+        try (RpcClient client = node.client(context)) {
             return client.call(Calls.genesis());
         }
     }
@@ -159,7 +159,7 @@ public final class FinalityCommand implements Callable<Integer> {
         if (certificate.isPresent()) {
             return SavedResult.certificate(certificate.get());
         }
-        try (RpcClient client = node.client(machine)) {
+        try (RpcClient client = node.client(context)) {
             return client.call(Calls.finalityProof(id)).certificate().toHex();
         }
     }

@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.api.ApiMethod;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.Typed;
+import io.timecoin.cli.InputParser;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -33,7 +33,7 @@ final class ArgumentReader {
 
     JsonNode read(ApiMethod.Parameter parameter, String text) {
         Set<String> types = types(parameter.schema());
-        String token = Typed.token(text);
+        String token = InputParser.token(text);
         if (types.contains("integer") && NUMBER.matcher(token).matches()) {
             return LongNode.valueOf(Long.parseLong(token));
         }
@@ -52,14 +52,14 @@ final class ArgumentReader {
         if (types.contains("array") || types.contains("object")) {
             return json(parameter, text);
         }
-        throw wrong(parameter, text, "must be " + String.join(" or ", types));
+        throw invalid(parameter, text, "must be " + String.join(" or ", types));
     }
 
     private static JsonNode decimal(ApiMethod.Parameter parameter, String text) {
         try {
             return DecimalNode.valueOf(Amounts.decimal(Amounts.units(text)));
         } catch (IllegalArgumentException e) {
-            throw wrong(parameter, text, String.valueOf(e.getMessage()));
+            throw invalid(parameter, text, String.valueOf(e.getMessage()));
         }
     }
 
@@ -68,7 +68,7 @@ final class ArgumentReader {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         SEPARATOR
                 .splitAsStream(text)
-                .map(Typed::token)
+                .map(InputParser::token)
                 .filter(item -> !item.isEmpty())
                 .forEach(list::add);
         return list;
@@ -78,7 +78,7 @@ final class ArgumentReader {
         try {
             return JSON.readTree(text);
         } catch (JacksonException e) {
-            throw wrong(parameter, text, "must be JSON: " + e.getOriginalMessage());
+            throw invalid(parameter, text, "must be JSON: " + e.getOriginalMessage());
         }
     }
 
@@ -98,7 +98,8 @@ final class ArgumentReader {
         return types;
     }
 
-    private static CommandException wrong(ApiMethod.Parameter parameter, String text, String what) {
+    private static CommandException invalid(
+            ApiMethod.Parameter parameter, String text, String what) {
         return CommandException.badInput(parameter.name() + ": \"" + text + "\": " + what);
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.api.ApiMethod;
 import io.timecoin.api.RpcClient;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import java.util.ArrayList;
@@ -18,15 +18,15 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Calls one JSON-RPC method with the command-line arguments, and prints the result. */
 public final class MethodCommand implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     private final ApiMethod method;
     private final ArgumentReader reader;
     private final List<PositionalParamSpec> places = new ArrayList<>();
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
 
-    private MethodCommand(Machine machine, ApiMethod method, ArgumentReader reader) {
-        this.machine = machine;
+    private MethodCommand(CliContext context, ApiMethod method, ArgumentReader reader) {
+        this.context = context;
         this.method = method;
         this.reader = reader;
     }
@@ -36,20 +36,20 @@ public final class MethodCommand implements Callable<Integer> {
      *
      * @param schemas the schemas that the method's parameters refer to
      */
-    public static CommandLine of(Machine machine, ApiMethod method, JsonNode schemas) {
-        MethodCommand command = new MethodCommand(machine, method, new ArgumentReader(schemas));
+    public static CommandLine of(CliContext context, ApiMethod method, JsonNode schemas) {
+        MethodCommand command = new MethodCommand(context, method, new ArgumentReader(schemas));
         CommandSpec spec = CommandSpec.forAnnotatedObject(command);
         spec.usageMessage().description(method.summary());
         spec.mixinStandardHelpOptions(true);
         for (int i = 0; i < method.parameters().size(); i++) {
-            PositionalParamSpec place = place(method.parameters().get(i), i);
+            PositionalParamSpec place = positional(method.parameters().get(i), i);
             spec.addPositional(place);
             command.places.add(place);
         }
         return new CommandLine(spec);
     }
 
-    private static PositionalParamSpec place(ApiMethod.Parameter parameter, int index) {
+    private static PositionalParamSpec positional(ApiMethod.Parameter parameter, int index) {
         return PositionalParamSpec.builder()
                 .index(Integer.toString(index))
                 .arity(parameter.required() ? "1" : "0..1")
@@ -68,8 +68,8 @@ public final class MethodCommand implements Callable<Integer> {
                 arguments.add(reader.read(method.parameters().get(i), text));
             }
         }
-        try (RpcClient client = node.client(machine)) {
-            output.print(machine.terminal(), client.callWith(method.name(), arguments));
+        try (RpcClient client = node.client(context)) {
+            output.print(context.terminal(), client.callWith(method.name(), arguments));
         }
         return ExitCode.OK.number();
     }

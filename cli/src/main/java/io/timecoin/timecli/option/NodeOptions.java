@@ -3,8 +3,8 @@ package io.timecoin.timecli.option;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.LocalNodes;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.LocalNodes;
 import io.timecoin.wallet.Wallet;
 import java.io.IOException;
 import java.net.URI;
@@ -52,14 +52,14 @@ public final class NodeOptions {
     private Optional<Path> ca = Optional.empty();
 
     /** Creates a client for the selected node. */
-    public RpcClient client(Machine machine) {
-        LocalNodes nodes = new LocalNodes(machine);
+    public RpcClient client(CliContext context) {
+        LocalNodes nodes = new LocalNodes(context);
         return client(nodes, named(nodes).orElseGet(nodes::only));
     }
 
     /** Creates a client for the selected node, which defaults to a local node of the wallet's chain. */
-    public RpcClient client(Machine machine, Wallet wallet) {
-        LocalNodes nodes = new LocalNodes(machine);
+    public RpcClient client(CliContext context, Wallet wallet) {
+        LocalNodes nodes = new LocalNodes(context);
         return client(
                 nodes, named(nodes).or(() -> nodes.of(wallet.chainId())).orElseGet(nodes::only));
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.Typed;
+import io.timecoin.cli.InputParser;
 import io.timecoin.node.chain.Genesis;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,11 +32,11 @@ public final class SavedResult {
 
     /** Reads a certificate in hex: alone, or within the result of {@code get-finality-proof}. */
     public static String certificate(Path file) throws IOException {
-        return Typed.token(part(file, "certificate"));
+        return InputParser.token(part(file, "certificate"));
     }
 
     private static String part(Path file, String name) throws IOException {
-        String text = GivenFile.text(file);
+        String text = InputFile.text(file);
         return json(text, name).or(() -> line(text, name)).orElse(text);
     }
 

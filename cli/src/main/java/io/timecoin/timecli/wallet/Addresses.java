@@ -3,9 +3,10 @@ package io.timecoin.timecli.wallet;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.WalletFile;
 import java.util.LinkedHashSet;
@@ -22,25 +23,25 @@ import picocli.CommandLine.Mixin;
                 "Lists the wallet's addresses, oldest first. In a terminal and in JSON, also "
                         + "lists labels and watch-only addresses.")
 final class Addresses implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
 
     @Mixin private final OutputOption output = new OutputOption();
 
-    Addresses(Machine machine) {
-        this.machine = machine;
+    Addresses(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        try (WalletFile file = wallet.open(machine)) {
+        try (WalletFile file = wallet.open(context)) {
             Set<Address> own = file.wallet().keys().keySet();
             AddressBook book = file.wallet().book();
             if (!output.isText()
-                    || (machine.terminal().interactive() && !book.equals(AddressBook.EMPTY))) {
-                output.print(machine.terminal(), table(own, book));
+                    || (context.terminal().interactive() && !book.equals(AddressBook.EMPTY))) {
+                output.print(context.terminal(), table(own, book));
             } else {
-                own.forEach(address -> machine.terminal().print(address.toString()));
+                own.forEach(address -> context.terminal().print(address.toString()));
             }
         }
         return ExitCode.OK.number();

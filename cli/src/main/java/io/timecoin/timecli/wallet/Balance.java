@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.Holdings;
 import java.util.List;
 import java.util.Locale;
@@ -25,20 +27,20 @@ import picocli.CommandLine.Mixin;
         description =
                 "Shows what the wallet holds: in total, and what is spendable, pending, locked or frozen.")
 final class Balance implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
 
-    Balance(Machine machine) {
-        this.machine = machine;
+    Balance(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             boolean synced = online.sync().check();
-            online.lookAhead(0);
+            online.discoverUsedAddresses(0);
             Holdings holdings = online.account().holdings();
             ObjectNode result =
                     JsonNodeFactory.instance
@@ -68,10 +70,10 @@ final class Balance implements Callable<Integer> {
             if (!output.isText()) {
                 result.put("complete", synced && online.node().listsHeldCoins());
             }
-            output.print(machine.terminal(), result);
+            output.print(context.terminal(), result);
             if (output.isText() && !online.node().listsHeldCoins()) {
-                machine.terminal()
-                        .say(
+                context.terminal()
+                        .printErr(
                                 "this node is older than release 1.1.0 and does not list collateral or frozen coins");
             }
         }

@@ -2,7 +2,8 @@ package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.WalletFile;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,38 +20,37 @@ import picocli.CommandLine.Option;
         description =
                 "Encrypts the wallet file under a new passphrase. Existing copies still open with the old one.")
 final class ChangePassphrase implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
 
     @Option(
             names = "--new-passphrase-file",
             paramLabel = "FILE",
-            description =
-                    "A file whose first line is the new passphrase. Default: a prompt.")
+            description = "A file whose first line is the new passphrase. Default: a prompt.")
     private Optional<Path> source = Optional.empty();
 
-    ChangePassphrase(Machine machine) {
-        this.machine = machine;
+    ChangePassphrase(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        if (source.isEmpty() && !machine.terminal().interactive()) {
+        if (source.isEmpty() && !context.terminal().interactive()) {
             throw CommandException.badInput(
                     "no new passphrase: give --new-passphrase-file, or run this in a terminal");
         }
-        try (WalletFile file = wallet.open(machine)) {
+        try (WalletFile file = wallet.open(context)) {
             char[] passphrase =
                     source.isPresent()
                             ? WalletOptions.firstLine(source.get())
-                            : WalletOptions.askTwice();
+                            : WalletOptions.promptTwice();
             try {
                 file.changePassphrase(passphrase);
             } finally {
                 Arrays.fill(passphrase, '\0');
             }
         }
-        machine.terminal().say("the passphrase was changed");
+        context.terminal().printErr("the passphrase was changed");
         return ExitCode.OK.number();
     }
 }

@@ -3,9 +3,11 @@ package io.timecoin.timecli.wallet;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.SavedResult;
+import io.timecoin.timecli.wallet.session.NetworkIdentity;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
 import java.io.IOException;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Creates a wallet and shows its recovery phrase.")
 final class Create implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
 
@@ -32,8 +34,8 @@ final class Create implements Callable<Integer> {
             description = "The network's genesis file. Default: fetched from the node.")
     private Optional<Path> genesis = Optional.empty();
 
-    Create(Machine machine) {
-        this.machine = machine;
+    Create(CliContext context) {
+        this.context = context;
     }
 
     @Override
@@ -41,27 +43,27 @@ final class Create implements Callable<Integer> {
         Mnemonic mnemonic = Mnemonic.generate();
         NetworkIdentity network = network();
         NewWallet.store(
-                        machine,
+                        context,
                         wallet,
                         network,
                         Wallet.create(network.type(), network.chainId(), mnemonic))
                 .close();
-        machine.terminal()
-                .say(
+        context.terminal()
+                .printErr(
                         "This recovery phrase restores all of the wallet's coins; keep it where only you"
                                 + " can find it:");
-        machine.terminal().say("");
-        machine.terminal().say("    " + mnemonic.words());
-        machine.terminal().say("");
+        context.terminal().printErr("");
+        context.terminal().printErr("    " + mnemonic.words());
+        context.terminal().printErr("");
         // The recovery phrase is a result too, although it goes to standard error.
-        return (machine.terminal().errFailed() ? ExitCode.OUTPUT_LOST : ExitCode.OK).number();
+        return (context.terminal().errFailed() ? ExitCode.OUTPUT_LOST : ExitCode.OK).number();
     }
 
     private NetworkIdentity network() throws IOException, RpcException, InterruptedException {
         if (genesis.isPresent()) {
             return NetworkIdentity.of(SavedResult.genesis(genesis.get()));
         }
-        try (RpcClient client = node.client(machine)) {
+        try (RpcClient client = node.client(context)) {
             return NetworkIdentity.of(client);
         }
     }

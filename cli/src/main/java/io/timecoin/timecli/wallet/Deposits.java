@@ -6,10 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.NodeSync;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.DepositFeed;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Option;
                 "Lists the payments that others made to this wallet and that are in blocks, oldest first,"
                         + " one a line: CURSOR TXID:VOUT ADDRESS AMOUNT.")
 final class Deposits implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
@@ -46,14 +49,14 @@ final class Deposits implements Callable<Integer> {
             description = "For the watched addresses instead of the wallet's own.")
     private boolean watched;
 
-    Deposits(Machine machine) {
-        this.machine = machine;
+    Deposits(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
         Optional<DepositCursor> start = start();
-        try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().await(NodeSync.DEFAULT_TIMEOUT);
             DepositFeed feed = new DepositFeed(online.node());
             DepositFeed.Page page =
@@ -62,8 +65,8 @@ final class Deposits implements Callable<Integer> {
                             : feed.ofWallet(online.file(), online.scan(), gap.addresses(), start);
             print(page);
             for (Coin coin : page.collateral()) {
-                machine.terminal()
-                        .say(
+                context.terminal()
+                        .printErr(
                                 "%s is left out: its %s TIME for %s are the collateral of a masternode, and not spendable"
                                         .formatted(
                                                 coin.outpoint(),
@@ -85,7 +88,7 @@ final class Deposits implements Callable<Integer> {
 
     private void print(DepositFeed.Page page) {
         if (output.isText()) {
-            page.deposits().stream().map(Deposits::line).forEach(machine.terminal()::print);
+            page.deposits().stream().map(Deposits::line).forEach(context.terminal()::print);
             return;
         }
         ObjectNode json =
@@ -98,7 +101,7 @@ final class Deposits implements Callable<Integer> {
                     .put("address", deposit.coin().owner().toString())
                     .put("amount", Amounts.decimal(deposit.coin().value()));
         }
-        output.print(machine.terminal(), json);
+        output.print(context.terminal(), json);
     }
 
     private static String line(DepositFeed.Deposit deposit) {

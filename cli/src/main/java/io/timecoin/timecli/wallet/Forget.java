@@ -3,10 +3,12 @@ package io.timecoin.timecli.wallet;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Typed;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.InputParser;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletFile;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Parameters;
                         + " for one that no node can have: otherwise its coins may freeze, or it may be paid"
                         + " twice. If a node answers, it must show that the coins are unspent.")
 final class Forget implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
 
@@ -38,14 +40,14 @@ final class Forget implements Callable<Integer> {
     @Parameters(paramLabel = "TXID", description = "The transaction ID.")
     private String txid = "";
 
-    Forget(Machine machine) {
-        this.machine = machine;
+    Forget(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        Hash id = Typed.transactionId(txid);
-        try (WalletFile file = wallet.open(machine)) {
+        Hash id = InputParser.transactionId(txid);
+        try (WalletFile file = wallet.open(context)) {
             PendingSpend spend =
                     file.wallet()
                             .pending(id)
@@ -66,12 +68,12 @@ final class Forget implements Callable<Integer> {
 
     private boolean mayBePaid(WalletFile file, PendingSpend spend)
             throws IOException, InterruptedException {
-        try (OnlineWallet online = OnlineWallet.connect(machine, file, node)) {
+        try (OnlineWallet online = OnlineWallet.connect(context, file, node)) {
             online.sync().check();
             return !online.outbox().isUnspent(spend);
         } catch (RpcException | NodeException | CommandException e) {
-            machine.terminal()
-                    .say(
+            context.terminal()
+                    .printErr(
                             "warning: not checked against the chain, so it may be paid: "
                                     + e.getMessage());
             return false;

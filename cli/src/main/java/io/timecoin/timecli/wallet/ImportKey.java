@@ -2,10 +2,11 @@ package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PrivateKeyText;
-import io.timecoin.timecli.option.GivenFile;
+import io.timecoin.timecli.option.InputFile;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.LegacyWallet;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Wallet;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
                 "Imports a private key, such as a masternode's, or a time-wallet.dat from "
                         + "timed. The recovery phrase does not restore imported keys.")
 final class ImportKey implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
 
     /** The version prefix of a time-wallet.dat, which no text file starts with. */
@@ -35,22 +36,22 @@ final class ImportKey implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The key file.")
     private Path source = Path.of("");
 
-    ImportKey(Machine machine) {
-        this.machine = machine;
+    ImportKey(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        try (WalletFile file = wallet.open(machine)) {
+        try (WalletFile file = wallet.open(context)) {
             Bytes seed = seed(file.wallet());
             file.update(content -> content.withImported(seed));
-            machine.terminal().print(OwnedKey.of(seed).address(file.wallet().network()).toString());
+            context.terminal().print(OwnedKey.of(seed).address(file.wallet().network()).toString());
         }
         return ExitCode.OK.number();
     }
 
     private Bytes seed(Wallet into) throws IOException, WalletException {
-        Bytes content = Bytes.of(GivenFile.bytes(source));
+        Bytes content = Bytes.of(InputFile.bytes(source));
         if (!content.startsWith(LEGACY_VERSION)) {
             return seedOfText();
         }
@@ -67,7 +68,7 @@ final class ImportKey implements Callable<Integer> {
     }
 
     private Bytes seedOfText() throws IOException {
-        String text = GivenFile.text(source);
+        String text = InputFile.text(source);
         try {
             return PrivateKeyText.parse(text);
         } catch (IllegalArgumentException e) {

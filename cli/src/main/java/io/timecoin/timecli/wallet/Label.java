@@ -2,9 +2,10 @@ package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Typed;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.InputParser;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.WalletFile;
 import java.util.concurrent.Callable;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
                 "Labels an address. Labels are stored only in the wallet file; the recovery "
                         + "phrase does not restore them.")
 final class Label implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
 
     @Parameters(index = "0", paramLabel = "ADDRESS", description = "Any address.")
@@ -33,14 +34,14 @@ final class Label implements Callable<Integer> {
             description = "One line of up to 64 characters. Omit it to remove the label.")
     private String name = "";
 
-    Label(Machine machine) {
-        this.machine = machine;
+    Label(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        Address named = Typed.address(address);
-        try (WalletFile file = wallet.open(machine)) {
+        Address named = InputParser.address(address);
+        try (WalletFile file = wallet.open(context)) {
             AddressBook book = file.wallet().book();
             AddressBook changed =
                     name.isBlank() ? book.withoutLabel(named) : withLabel(book, named);

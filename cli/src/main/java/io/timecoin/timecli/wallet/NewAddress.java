@@ -4,8 +4,13 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.session.NetworkIdentity;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.ProgressReporter;
+import io.timecoin.timecli.wallet.session.RpcWalletNode;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Wallet;
@@ -23,7 +28,7 @@ import picocli.CommandLine.Option;
         description =
                 "Hands out another address, which the recovery phrase restores. If a node answers, addresses that were paid before are skipped.")
 final class NewAddress implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
 
@@ -46,13 +51,13 @@ final class NewAddress implements Callable<Integer> {
             description = "Does not ask a node whether the addresses were paid before.")
     private boolean offline;
 
-    NewAddress(Machine machine) {
-        this.machine = machine;
+    NewAddress(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        try (WalletFile file = wallet.open(machine)) {
+        try (WalletFile file = wallet.open(context)) {
             requireRoom(file.wallet());
             if (!offline) {
                 skipUsed(file);
@@ -65,10 +70,10 @@ final class NewAddress implements Callable<Integer> {
             }
             file.update(content -> content.withDerived(after))
                     .addresses(before, after)
-                    .forEach(address -> machine.terminal().print(address.toString()));
-            if (machine.terminal().outFailed()) {
-                machine.terminal()
-                        .say(
+                    .forEach(address -> context.terminal().print(address.toString()));
+            if (context.terminal().outFailed()) {
+                context.terminal()
+                        .printErr(
                                 "time-cli: the addresses were added; time-cli wallet addresses lists them");
             }
         }
@@ -84,12 +89,12 @@ final class NewAddress implements Callable<Integer> {
     }
 
     private void skipUsed(WalletFile file) throws IOException, InterruptedException {
-        try (OnlineWallet online = OnlineWallet.connect(machine, file, node)) {
+        try (OnlineWallet online = OnlineWallet.connect(context, file, node)) {
             online.sync().check();
-            online.lookAhead(count);
+            online.discoverUsedAddresses(count);
         } catch (RpcException | NodeException | CommandException e) {
-            machine.terminal()
-                    .say(
+            context.terminal()
+                    .printErr(
                             "warning: not checked against the chain, so an old copy of a wallet may repeat an address: "
                                     + e.getMessage());
         }
@@ -97,9 +102,9 @@ final class NewAddress implements Callable<Integer> {
 
     private void requireWithinGap(Wallet content, int after)
             throws RpcException, NodeException, InterruptedException {
-        try (RpcClient client = node.client(machine, content)) {
+        try (RpcClient client = node.client(context, content)) {
             NetworkIdentity.of(client).require(content);
-            ProgressLines progress = new ProgressLines(machine);
+            ProgressReporter progress = new ProgressReporter(context);
             if (!new AddressScan(new RpcWalletNode(client, progress), progress)
                     .reaches(content, after)) {
                 throw CommandException.badInput(

@@ -1,6 +1,8 @@
 package io.timecoin.timecli.wallet;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timecli.wallet.session.NetworkIdentity;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
@@ -12,25 +14,25 @@ final class NewWallet {
     private NewWallet() {}
 
     static WalletFile store(
-            Machine machine, WalletOptions options, NetworkIdentity network, Wallet wallet)
+            CliContext context, WalletOptions options, NetworkIdentity network, Wallet wallet)
             throws WalletException, IOException {
         // Before the file exists: if keys cannot be derived here, no wallet may remain whose phrase
         // was never shown.
         String address = wallet.addresses(0, 1).getFirst().toString();
         char[] passphrase = options.newPassphrase();
         try {
-            WalletFile file = WalletFile.create(options.file(machine), wallet, passphrase);
-            machine.terminal()
-                    .say(
+            WalletFile file = WalletFile.create(options.file(context), wallet, passphrase);
+            context.terminal()
+                    .printErr(
                             "wallet "
-                                    + options.file(machine)
+                                    + options.file(context)
                                     + " for the network "
                                     + network.name()
                                     + "; its first address:");
-            machine.terminal().print(address);
-            if (machine.terminal().outFailed()) {
-                machine.terminal()
-                        .say(address + " (the wallet was created; do not create it again)");
+            context.terminal().print(address);
+            if (context.terminal().outFailed()) {
+                context.terminal()
+                        .printErr(address + " (the wallet was created; do not create it again)");
             }
             return file;
         } finally {

@@ -6,11 +6,13 @@ import io.timecoin.api.Amounts;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletFile;
@@ -30,18 +32,18 @@ import picocli.CommandLine.Mixin;
                 "Lists payments that are signed but not final; their coins are reserved. "
                         + "Without a node, the list may include payments that are final by now.")
 final class Pending implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
 
-    Pending(Machine machine) {
-        this.machine = machine;
+    Pending(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        try (WalletFile file = wallet.open(machine)) {
+        try (WalletFile file = wallet.open(context)) {
             settle(file);
             Map<Hash, String> ids = new HashMap<>();
             file.wallet()
@@ -60,7 +62,7 @@ final class Pending implements Callable<Integer> {
                         .put("signed_at", Instant.ofEpochSecond(spend.signedAt()).toString())
                         .put("id", ids.get(spend.txid()));
             }
-            output.print(machine.terminal(), list);
+            output.print(context.terminal(), list);
         }
         return ExitCode.OK.number();
     }
@@ -70,11 +72,14 @@ final class Pending implements Callable<Integer> {
         if (file.wallet().pending().isEmpty()) {
             return;
         }
-        try (OnlineWallet online = OnlineWallet.connect(machine, file, node)) {
+        try (OnlineWallet online = OnlineWallet.connect(context, file, node)) {
             online.sync().await(Duration.ZERO);
             online.settle();
         } catch (RpcException | NodeException | CommandException e) {
-            machine.terminal().say("the list may include payments that are already final: " + e.getMessage());
+            context.terminal()
+                    .printErr(
+                            "the list may include payments that are already final: "
+                                    + e.getMessage());
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,23 +16,23 @@ import picocli.CommandLine.Mixin;
         description =
                 "Looks for paid addresses of the recovery phrase beyond those that the wallet has, and adds them.")
 final class Rescan implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final GapOption gap = new GapOption();
 
-    Rescan(Machine machine) {
-        this.machine = machine;
+    Rescan(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().require();
             int before = online.wallet().derived();
             int count = online.scan().count(online.wallet(), gap.addresses());
             online.file().update(content -> content.withDerived(count));
-            machine.terminal().say((count - before) + " more addresses found");
+            context.terminal().printErr((count - before) + " more addresses found");
         }
         return ExitCode.OK.number();
     }

@@ -1,8 +1,11 @@
 package io.timecoin.timecli.wallet;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.payment.SpendReport;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.SpendOutcome;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -20,7 +23,7 @@ import picocli.CommandLine.Option;
                 "Sends the pending transactions again, byte for byte, and waits until they are final. This is"
                         + " always safe.")
 final class Resend implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
 
@@ -31,13 +34,13 @@ final class Resend implements Callable<Integer> {
                     "Longest wait for each transaction to become final. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 30;
 
-    Resend(Machine machine) {
-        this.machine = machine;
+    Resend(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        try (OnlineWallet online = OnlineWallet.open(machine, wallet, node)) {
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().await(Duration.ofSeconds(timeoutSeconds));
             Map<Hash, SpendOutcome> outcomes = new LinkedHashMap<>(online.outbox().settle());
             outcomes.putAll(
@@ -47,7 +50,7 @@ final class Resend implements Callable<Integer> {
                                     Duration.ofSeconds(timeoutSeconds),
                                     false));
             outcomes.forEach((txid, outcome) ->
-                    machine.terminal().print(txid + "  " + SpendReport.describe(outcome)));
+                    context.terminal().print(txid + "  " + SpendReport.describe(outcome)));
             return SpendReport.exitCode(outcomes.values()).number();
         }
     }

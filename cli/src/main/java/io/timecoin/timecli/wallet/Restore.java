@@ -2,8 +2,13 @@ package io.timecoin.timecli.wallet;
 
 import io.timecoin.api.RpcClient;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.session.NetworkIdentity;
+import io.timecoin.timecli.wallet.session.NodeSync;
+import io.timecoin.timecli.wallet.session.ProgressReporter;
+import io.timecoin.timecli.wallet.session.RpcWalletNode;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
@@ -23,42 +28,42 @@ import picocli.CommandLine.Mixin;
                 "Restores a wallet from the recovery phrase on standard input, and scans for "
                         + "its addresses that hold coins.")
 final class Restore implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Mixin private final GapOption gap = new GapOption();
 
-    Restore(Machine machine) {
-        this.machine = machine;
+    Restore(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
         Mnemonic mnemonic = Mnemonic.parse(words());
-        try (RpcClient client = node.client(machine)) {
+        try (RpcClient client = node.client(context)) {
             NetworkIdentity network = NetworkIdentity.of(client);
-            new NodeSync(machine, client).require();
-            ProgressLines progress = new ProgressLines(machine);
+            new NodeSync(context, client).require();
+            ProgressReporter progress = new ProgressReporter(context);
             Wallet first = Wallet.create(network.type(), network.chainId(), mnemonic);
             RpcWalletNode chain = new RpcWalletNode(client, progress);
             int used = new AddressScan(chain, progress).count(first, gap.addresses());
             if (chain.isPruned()) {
-                machine.terminal()
-                        .say(
+                context.terminal()
+                        .printErr(
                                 "warning: this node has pruned old blocks, so addresses that were emptied count as unused;"
                                         + " run wallet rescan with a node that keeps all blocks before you hand out new ones");
             }
-            NewWallet.store(machine, wallet, network, first.withDerived(used)).close();
-            machine.terminal().say(used + " addresses found");
+            NewWallet.store(context, wallet, network, first.withDerived(used)).close();
+            context.terminal().printErr(used + " addresses found");
         }
         return ExitCode.OK.number();
     }
 
     private String words() throws IOException {
-        boolean typed = machine.terminal().interactive();
+        boolean typed = context.terminal().interactive();
         if (typed) {
-            machine.terminal().say("Type or paste the recovery phrase, then an empty line:");
+            context.terminal().printErr("Type or paste the recovery phrase, then an empty line:");
         }
         return words(
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),

@@ -1,7 +1,8 @@
 package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.CommandTree;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timecli.wallet.history.History;
 import picocli.CommandLine.Command;
 
 /** Groups the commands that manage the wallet. */
@@ -13,25 +14,25 @@ import picocli.CommandLine.Command;
 public final class WalletCommand {
     private WalletCommand() {}
 
-    public static CommandTree tree(Machine machine) {
+    public static CommandTree tree(CliContext context) {
         return CommandTree.of(
                 new WalletCommand(),
                 CommandTree.leaves(
-                        new Create(machine),
-                        new Restore(machine),
-                        new Rescan(machine),
-                        new ChangePassphrase(machine),
-                        new ImportKey(machine),
-                        new Addresses(machine),
-                        new NewAddress(machine),
-                        new Label(machine),
-                        new Watch(machine),
-                        new MnemonicDisplay(machine),
-                        new Balance(machine),
-                        new History(machine),
-                        new Deposits(machine),
-                        new Pending(machine),
-                        new Resend(machine),
-                        new Forget(machine)));
+                        new Create(context),
+                        new Restore(context),
+                        new Rescan(context),
+                        new ChangePassphrase(context),
+                        new ImportKey(context),
+                        new Addresses(context),
+                        new NewAddress(context),
+                        new Label(context),
+                        new Watch(context),
+                        new MnemonicDisplay(context),
+                        new Balance(context),
+                        new History(context),
+                        new Deposits(context),
+                        new Pending(context),
+                        new Resend(context),
+                        new Forget(context)));
     }
 }

@@ -2,9 +2,10 @@ package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Typed;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.InputParser;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
+import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletFile;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Adds a watch-only address, which balance and history --watched then include.")
 final class Watch implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final WalletOptions wallet = new WalletOptions();
 
     @Parameters(paramLabel = "ADDRESS", description = "The address to watch.")
@@ -30,14 +31,14 @@ final class Watch implements Callable<Integer> {
     @Option(names = "--stop", description = "Stop watching it.")
     private boolean stop;
 
-    Watch(Machine machine) {
-        this.machine = machine;
+    Watch(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        Address watched = Typed.address(address);
-        try (WalletFile file = wallet.open(machine)) {
+        Address watched = InputParser.address(address);
+        try (WalletFile file = wallet.open(context)) {
             AddressBook book = file.wallet().book();
             AddressBook changed =
                     stop ? book.withoutWatched(watched) : withWatched(file.wallet(), watched);

@@ -2,10 +2,12 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.timenet.command.option.ManifestArgument;
+import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.testnet.ComposeProject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,10 +24,10 @@ import picocli.CommandLine.Option;
         description =
                 "Writes a Compose project with one container for each masternode, with new keys and a new genesis.")
 final class Compose implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
 
     @Mixin private final NetworkOption network = new NetworkOption();
-    @Mixin private final NetworkFile file = new NetworkFile();
+    @Mixin private final ManifestArgument file = new ManifestArgument();
 
     @Option(
             names = {"-o", "--output"},
@@ -40,18 +42,18 @@ final class Compose implements Callable<Integer> {
                     "Publish RPC on loopback from PORT+1; with 0, Docker chooses the ports. Default: ${DEFAULT-VALUE}.")
     private int portBase = PortBlock.FIRST_BASE;
 
-    Compose(Machine machine) {
-        this.machine = machine;
+    Compose(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws IOException {
         Optional<PortBlock> ports =
                 portBase == 0 ? Optional.empty() : Optional.of(new PortBlock(portBase));
-        TimeNetwork wanted = file.read(machine, network.name());
+        TimeNetwork wanted = file.read(context, network.name());
         String project =
                 ComposeProject.render(
-                        wanted, file.path(machine).toString(), ports, machine.clock().instant());
+                        wanted, file.path(context).toString(), ports, context.clock().instant());
         if (Files.exists(output)) {
             throw CommandException.badInput(
                     output
@@ -59,7 +61,7 @@ final class Compose implements Callable<Integer> {
         }
         Files.createDirectories(output.toAbsolutePath().getParent());
         StateFiles.createSecret(output, project);
-        machine.terminal()
+        context.terminal()
                 .print(
                         "wrote %s; docker compose -f %s up -d starts it from the image %s"
                                 .formatted(output, output, wanted.getSpec().image()));

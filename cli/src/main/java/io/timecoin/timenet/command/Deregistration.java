@@ -9,9 +9,10 @@ import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.SharedChain;
+import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.Progress;
-import io.timecoin.timenet.place.Documents;
-import io.timecoin.timenet.place.PlacedNetwork;
+import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.NetworkClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,7 @@ import java.util.Set;
  * Deregisters a network's masternodes from a shared chain before their data is deleted. It sets {@code
  * spec.deregistered} and watches the {@code Scaled} condition; the supervisor or operator makes every decision.
  */
-record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource clock) {
+record Deregistration(NetworkClient network, Terminal terminal, InstantSource clock) {
 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final String COLLATERAL_MISSING = "CollateralMissing";
@@ -42,7 +43,7 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
         if (!isNeeded(before, network.status())) {
             return;
         }
-        Optional<String> abandoned = network.abandoned();
+        Optional<String> abandoned = network.unmanagedReason();
         if (abandoned.isPresent()) {
             throw refusal(abandoned.get());
         }
@@ -50,7 +51,8 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
         if (!network.desired().getSpec().deregistered()) {
             throw refusal("the cluster's operator does not know spec.deregistered; upgrade it");
         }
-        terminal.say(network.name() + " shares its chain: deregistering its masternodes first");
+        terminal.printErr(
+                network.name() + " shares its chain: deregistering its masternodes first");
         Progress progress = new Progress(terminal);
         try {
             await(progress, limit, before.getSpec().deregistered());
@@ -91,11 +93,11 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
                 setDeregistered(false);
                 throw refusal(state);
             }
-            Optional<String> abandoned = network.abandoned();
+            Optional<String> abandoned = network.unmanagedReason();
             if (abandoned.isPresent()) {
                 throw refusal(abandoned.get());
             }
-            deadline = limit.end(deadline, status);
+            deadline = limit.extendDeadline(deadline, status);
             if (clock.instant().isAfter(deadline)) {
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
@@ -108,7 +110,7 @@ record Deregistration(PlacedNetwork network, Terminal terminal, InstantSource cl
     }
 
     private void setDeregistered(boolean deregistered) throws IOException {
-        network.change(new Documents().withDeregistered(network.desired(), deregistered));
+        network.change(new ManifestLoader().withDeregistered(network.desired(), deregistered));
     }
 
     private CommandException refusal(String reason) {

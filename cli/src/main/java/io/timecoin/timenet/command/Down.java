@@ -2,9 +2,13 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.timenet.place.Place;
-import io.timecoin.timenet.place.PlacedNetwork;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.TimeoutOption;
+import io.timecoin.timenet.command.watch.WaitLimit;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -16,8 +20,8 @@ import picocli.CommandLine.Option;
         name = "down",
         description = "Stops a network and keeps its keys and chain. timenet up resumes it.")
 final class Down implements Callable<Integer> {
-    private final Machine machine;
-    @Mixin private final PlaceOption on = new PlaceOption();
+    private final CliContext context;
+    @Mixin private final PlatformOption on = new PlatformOption();
     @Mixin private final NetworkOption network = new NetworkOption();
 
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
@@ -34,8 +38,8 @@ final class Down implements Callable<Integer> {
                     "With --data: do not deregister the masternodes. This can halt the other owners' chain for good.")
     private boolean force;
 
-    Down(Machine machine) {
-        this.machine = machine;
+    Down(CliContext context) {
+        this.context = context;
     }
 
     @Override
@@ -44,12 +48,12 @@ final class Down implements Callable<Integer> {
             throw CommandException.badInput("--force goes with --data only");
         }
         WaitLimit limit = timeout.limit();
-        try (Place place = on.open(machine)) {
-            PlacedNetwork placed = place.network(network.name());
+        try (Platform platform = on.open(context)) {
+            NetworkClient client = platform.network(network.name());
             if (data && !force) {
-                new Deregistration(placed, machine.terminal(), machine.clock()).run(limit);
+                new Deregistration(client, context.terminal(), context.clock()).run(limit);
             }
-            machine.terminal().print(placed.takeDown(data));
+            context.terminal().print(client.shutDown(data));
         }
         return ExitCode.OK.number();
     }

@@ -2,11 +2,13 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.timenet.place.Documents;
-import io.timecoin.timenet.place.Place;
-import io.timecoin.timenet.place.PlacedNetwork;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +24,8 @@ import picocli.CommandLine.Parameters;
         description =
                 "Makes a network's voters vote to seat another owner's masternodes. Restarts nothing.")
 final class Endorse implements Callable<Integer> {
-    private final Machine machine;
-    @Mixin private final PlaceOption on = new PlaceOption();
+    private final CliContext context;
+    @Mixin private final PlatformOption on = new PlatformOption();
     @Mixin private final NetworkOption network = new NetworkOption();
 
     @Parameters(
@@ -37,32 +39,32 @@ final class Endorse implements Callable<Integer> {
             description = "Withdraw the endorsements. A masternode that has a seat keeps it.")
     private boolean withdraw;
 
-    Endorse(Machine machine) {
-        this.machine = machine;
+    Endorse(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws IOException {
         List<String> ids = EndorsementChange.parse(nodeIds);
-        try (Place place = on.open(machine)) {
-            PlacedNetwork placed = place.network(network.name());
-            TimeNetwork desired = placed.desired();
+        try (Platform platform = on.open(context)) {
+            NetworkClient client = platform.network(network.name());
+            TimeNetwork desired = client.desired();
             EndorsementChange change =
                     withdraw
-                            ? EndorsementChange.withdraw(desired.getSpec(), placed.status(), ids)
-                            : EndorsementChange.endorse(desired.getSpec(), placed.status(), ids);
+                            ? EndorsementChange.withdraw(desired.getSpec(), client.status(), ids)
+                            : EndorsementChange.endorse(desired.getSpec(), client.status(), ids);
             if (!change.endorsed().equals(desired.getSpec().endorse())) {
-                store(placed, new Documents().withEndorsed(desired, change.endorsed()));
+                store(client, new ManifestLoader().withEndorsed(desired, change.endorsed()));
             }
-            change.report().forEach(machine.terminal()::print);
+            change.report().forEach(context.terminal()::print);
         }
         return ExitCode.OK.number();
     }
 
     /** Reads the spec back, because the API server silently drops fields that its CRD lacks. */
-    private static void store(PlacedNetwork placed, TimeNetwork wanted) throws IOException {
-        placed.change(wanted);
-        if (placed.desired().getSpec().endorse().isEmpty()
+    private static void store(NetworkClient client, TimeNetwork wanted) throws IOException {
+        client.change(wanted);
+        if (client.desired().getSpec().endorse().isEmpty()
                 && !wanted.getSpec().endorse().isEmpty()) {
             throw CommandException.failed(
                     "the cluster did not store spec.endorse; upgrade the operator and its CRD first");

@@ -27,7 +27,7 @@ public record FailureHandler(Terminal terminal) implements IExecutionExceptionHa
     private int report(Exception failure) throws Exception {
         return switch (failure) {
             case CommandException expected -> {
-                terminal.say("timenet: " + expected.getMessage());
+                terminal.printErr("timenet: " + expected.getMessage());
                 yield expected.exitCode().number();
             }
             case RpcException call -> report(explain(call));

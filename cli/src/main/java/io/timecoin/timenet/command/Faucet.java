@@ -6,12 +6,14 @@ import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.FinalityWatch;
-import io.timecoin.cli.Typed;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.InputParser;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;
-import io.timecoin.timenet.place.Place;
+import io.timecoin.timenet.platform.Platform;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
 import java.time.Duration;
@@ -28,11 +30,11 @@ import picocli.CommandLine.Parameters;
         description =
                 "Sends coins from a test network's funding key to an address, and waits for finality.")
 final class Faucet implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final NetworkOption network = new NetworkOption();
-    @Mixin private final PlaceOption place = new PlaceOption();
+    @Mixin private final PlatformOption platform = new PlatformOption();
 
     @Parameters(index = "0", paramLabel = "ADDRESS", description = "The recipient's address.")
     private String receiver = "";
@@ -40,14 +42,14 @@ final class Faucet implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "AMOUNT", description = "TIME, such as 100 or 12.5.")
     private String amount = "";
 
-    Faucet(Machine machine) {
-        this.machine = machine;
+    Faucet(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        long units = Typed.amount(amount);
-        try (Place opened = place.open(machine);
+        long units = InputParser.amount(amount);
+        try (Platform opened = platform.open(context);
                 Funds funds = opened.network(network.name()).funds();
                 Funds.Hold _ = funds.lock()) {
             return pay(funds, units);
@@ -62,12 +64,15 @@ final class Faucet implements Callable<Integer> {
             PendingSpend spend = prepare(treasury, to, units);
             try (FinalityWatch watch = FinalityWatch.of(node, spend.txid())) {
                 treasury.send(spend);
-                machine.terminal().print(spend.txid().toHex());
-                if (machine.terminal().outFailed()) {
-                    machine.terminal()
-                            .say("the payment was sent as " + spend.txid() + "; do not pay again");
+                context.terminal().print(spend.txid().toHex());
+                if (context.terminal().outFailed()) {
+                    context.terminal()
+                            .printErr(
+                                    "the payment was sent as "
+                                            + spend.txid()
+                                            + "; do not pay again");
                 }
-                return tell(watch.await(PATIENCE));
+                return reportOutcome(watch.await(FINALITY_TIMEOUT));
             }
         }
     }
@@ -81,17 +86,18 @@ final class Faucet implements Callable<Integer> {
         }
     }
 
-    private int tell(Optional<FinalityWatch.Outcome> outcome) {
+    private int reportOutcome(Optional<FinalityWatch.Outcome> outcome) {
         if (outcome.isEmpty()) {
-            machine.terminal().say("sent, but not final after " + PATIENCE.toSeconds() + " s");
+            context.terminal()
+                    .printErr("sent, but not final after " + FINALITY_TIMEOUT.toSeconds() + " s");
             return ExitCode.TIMED_OUT.number();
         }
-        machine.terminal().say(outcome.get().sentence());
+        context.terminal().printErr(outcome.get().describe());
         return ExitCode.OK.number();
     }
 
     private Address receiver(GenesisFunds treasury) {
-        Address to = Typed.address(receiver);
+        Address to = InputParser.address(receiver);
         if (to.network() != treasury.genesis().type()) {
             throw CommandException.badInput(to + " is an address of another network");
         }

@@ -2,10 +2,12 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.api.JoinLine;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.command.option.ManifestArgument;
+import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.local.ImageSource;
-import io.timecoin.timenet.place.Documents;
+import io.timecoin.timenet.platform.ManifestLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +32,8 @@ final class JoinNetwork implements Callable<Integer> {
     /** The default network name, which also names the manifest file. */
     private static final String DEFAULT_NAME = "joined";
 
-    private final Machine machine;
-    @Mixin private final PlaceOption on = new PlaceOption();
+    private final CliContext context;
+    @Mixin private final PlatformOption on = new PlatformOption();
 
     @Parameters(
             arity = "1..*",
@@ -92,8 +94,8 @@ final class JoinNetwork implements Callable<Integer> {
         GOLD
     }
 
-    JoinNetwork(Machine machine) {
-        this.machine = machine;
+    JoinNetwork(CliContext context) {
+        this.context = context;
     }
 
     @Override
@@ -109,9 +111,9 @@ final class JoinNetwork implements Callable<Integer> {
             throw CommandException.badInput("--masternodes: 0 or more, not " + masternodes);
         }
         Files.writeString(path, text(chain));
-        machine.terminal().say(path + " was written; apply later edits with timenet up");
+        context.terminal().printErr(path + " was written; apply later edits with timenet up");
         List<String> up = up(path, chain);
-        return TimenetCommand.commandLine(machine, up).execute(up.toArray(String[]::new));
+        return TimenetCommand.commandLine(context, up).execute(up.toArray(String[]::new));
     }
 
     private JoinLine chain() {
@@ -127,9 +129,9 @@ final class JoinNetwork implements Callable<Integer> {
         arguments.addAll(on.arguments());
         portBase.ifPresent(port -> arguments.add("--port-base=" + port));
         timeout.ifPresent(limit -> arguments.add("--timeout=" + limit));
-        if (on.kind() == PlaceOption.Kind.LOCAL) {
+        if (on.kind() == PlatformOption.Kind.LOCAL) {
             advertised
-                    .or(() -> OwnAddress.towards(chain.addresses()))
+                    .or(() -> LocalAddressFinder.sourceAddressFor(chain.addresses()))
                     .ifPresent(host -> arguments.add("--advertise=" + host));
         }
         return arguments;
@@ -178,13 +180,13 @@ final class JoinNetwork implements Callable<Integer> {
     /** Locally, the default tag may hold an older build that another network runs and that cannot follow this chain. */
     private String defaultImage() {
         Optional<ImageReference> local =
-                on.kind() == PlaceOption.Kind.LOCAL
-                        ? new ImageSource(machine).ofCheckout()
+                on.kind() == PlatformOption.Kind.LOCAL
+                        ? new ImageSource(context).ofCheckout()
                         : Optional.empty();
         return local.map(ImageReference::toString)
                 .orElseGet(() ->
-                        new Documents()
-                                .read(new NetworkFile().path(machine), _ -> {})
+                        new ManifestLoader()
+                                .read(new ManifestArgument().path(context), _ -> {})
                                 .getSpec()
                                 .image());
     }

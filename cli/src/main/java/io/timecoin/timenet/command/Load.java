@@ -4,13 +4,16 @@ import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.RemoteOption;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.LoadPlan;
 import io.timecoin.timenet.load.LoadReport;
 import io.timecoin.timenet.load.LoadRun;
-import io.timecoin.timenet.place.Place;
+import io.timecoin.timenet.platform.Platform;
 import io.timecoin.wallet.WalletException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,9 +31,9 @@ import picocli.CommandLine.Option;
                 "Generates payments from many owners, including chained and double spends, and "
                         + "reports their outcome.")
 final class Load implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final NetworkOption network = new NetworkOption();
-    @Mixin private final PlaceOption place = new PlaceOption();
+    @Mixin private final PlatformOption platform = new PlatformOption();
     @Mixin private final RemoteOption remote = new RemoteOption();
 
     @Option(
@@ -70,8 +73,8 @@ final class Load implements Callable<Integer> {
             description = "text or json.")
     private Format format = Format.TEXT;
 
-    Load(Machine machine) {
-        this.machine = machine;
+    Load(CliContext context) {
+        this.context = context;
     }
 
     @Override
@@ -84,11 +87,11 @@ final class Load implements Callable<Integer> {
         Optional<Funds> elsewhere = remote.funds();
         if (elsewhere.isPresent()) {
             require(
-                    network.name().isEmpty() && place.kind() == PlaceOption.Kind.LOCAL,
+                    network.name().isEmpty() && platform.kind() == PlatformOption.Kind.LOCAL,
                     "--rpc-url chooses the network; leave out -n and --on");
             return run(plan, elsewhere.get());
         }
-        try (Place opened = place.open(machine)) {
+        try (Platform opened = platform.open(context)) {
             return run(plan, opened.network(network.name()).funds());
         }
     }
@@ -96,14 +99,14 @@ final class Load implements Callable<Integer> {
     private int run(LoadPlan plan, Funds funds)
             throws RpcException, WalletException, InterruptedException {
         try (funds;
-                LoadRun run = new LoadRun(plan, funds, machine.terminal())) {
+                LoadRun run = new LoadRun(plan, funds, context.terminal())) {
             if (untilEof) {
                 Thread.ofPlatform().daemon().name("until-eof").start(() -> stopAtEof(run));
             }
             LoadReport report = run.run();
             switch (format) {
-                case TEXT -> report.lines().forEach(machine.terminal()::print);
-                case JSON -> machine.terminal().print(StateFiles.toJson(report));
+                case TEXT -> report.lines().forEach(context.terminal()::print);
+                case JSON -> context.terminal().print(StateFiles.toJson(report));
             }
             return (report.isGood() ? ExitCode.OK : ExitCode.FAILED).number();
         }
@@ -111,9 +114,9 @@ final class Load implements Callable<Integer> {
 
     private void stopAtEof(LoadRun run) {
         try {
-            machine.terminal().in().transferTo(OutputStream.nullOutputStream());
+            context.terminal().in().transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            machine.terminal().say("cannot read standard input: " + e.getMessage());
+            context.terminal().printErr("cannot read standard input: " + e.getMessage());
         }
         run.stopPaying();
     }

@@ -1,8 +1,8 @@
 package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.RecoverySpec;
@@ -10,9 +10,12 @@ import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.operator.platform.Masternodes;
-import io.timecoin.timenet.place.Documents;
-import io.timecoin.timenet.place.PlacedNetwork;
-import io.timecoin.timenet.place.RunningNodes;
+import io.timecoin.timenet.command.watch.NetworkWait;
+import io.timecoin.timenet.command.watch.WaitCondition;
+import io.timecoin.timenet.command.watch.WaitLimit;
+import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.RunningNodes;
 import io.timecoin.timenet.recovery.RecoveryTarget;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** A recovery target whose masternodes belong to a TimeNetwork. The spec records the recovery. */
-record ManagedRecovery(Machine machine, PlacedNetwork network, WaitLimit limit)
+record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limit)
         implements RecoveryTarget {
 
     /** The platform polls at least every 15 s. A recovery must not depend on it for longer than a few polls. */
@@ -37,25 +40,26 @@ record ManagedRecovery(Machine machine, PlacedNetwork network, WaitLimit limit)
     @Override
     public void upgrade(String image, Map<NodeId, String> lost)
             throws IOException, InterruptedException {
-        TimeNetwork wanted = new Documents().withImage(without(lost), image);
+        TimeNetwork wanted = new ManifestLoader().withImage(without(lost), image);
         network.require(ImageReference.parse(image));
         Set<String> told = Set.copyOf(network.events());
         change(wanted);
         if (network.status().failedRevision() != null || !image.equals(network.status().image())) {
-            new NetworkWait(machine, network, Goal.image(image), told).await(limit, _ -> {});
+            new NetworkWait(context, network, WaitCondition.image(image), told)
+                    .await(limit, _ -> {});
         }
     }
 
     /** Waits until the platform has observed the change, which completes an upgrade of the halted chain. */
     @Override
     public void accept(RecoveryId id, Map<NodeId, String> lost) throws IOException {
-        change(new Documents().withAccepted(without(lost), id.toString()));
+        change(new ManifestLoader().withAccepted(without(lost), id.toString()));
         Long generation = network.desired().getMetadata().getGeneration();
-        if (!Waiting.until(
+        if (!Poller.until(
                 OBSERVED_WITHIN,
                 () -> Objects.equals(network.status().observedGeneration(), generation))) {
-            machine.terminal()
-                    .say(
+            context.terminal()
+                    .printErr(
                             "nothing has acted on spec.recovery yet: check that the operator or supervisor runs");
         }
     }
@@ -71,11 +75,11 @@ record ManagedRecovery(Machine machine, PlacedNetwork network, WaitLimit limit)
     private TimeNetwork without(Map<NodeId, String> lost) {
         TimeNetwork desired = network.desired();
         List<MemberStatus> members = network.status().members();
-        return new Documents()
+        return new ManifestLoader()
                 .withLost(
                         desired,
                         Masternodes.of(desired.getSpec()).stream()
-                                .map(Masternodes.Wanted::name)
+                                .map(Masternodes.Desired::name)
                                 .filter(name -> isAmong(name, members, lost))
                                 .toList());
     }

@@ -2,12 +2,16 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.timenet.place.Place;
-import io.timecoin.timenet.recovery.HandRunNodes;
-import io.timecoin.timenet.recovery.RecoveryOrder;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.RemoteOption;
+import io.timecoin.timenet.command.option.TimeoutOption;
+import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.recovery.RecoveryOptions;
 import io.timecoin.timenet.recovery.RecoveryRun;
 import io.timecoin.timenet.recovery.RecoveryTarget;
+import io.timecoin.timenet.recovery.UnmanagedNodes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,8 +31,8 @@ import picocli.CommandLine.Option;
                 "Continues a chain that has lost its quorum for good, with the surviving voters. Repeat the command to resume it. See docs/disaster-recovery.md.")
 final class Recover implements Callable<Integer> {
 
-    private final Machine machine;
-    @Mixin private final PlaceOption on = new PlaceOption();
+    private final CliContext context;
+    @Mixin private final PlatformOption on = new PlatformOption();
     @Mixin private final NetworkOption network = new NetworkOption();
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
@@ -88,8 +92,8 @@ final class Recover implements Callable<Integer> {
             description = "The cookie or own token of each --rpc-url, in the same order.")
     private List<Path> cookies = new ArrayList<>();
 
-    Recover(Machine machine) {
-        this.machine = machine;
+    Recover(CliContext context) {
+        this.context = context;
     }
 
     @Override
@@ -102,14 +106,14 @@ final class Recover implements Callable<Integer> {
             throw CommandException.badInput("give one --rpc-cookie for each --rpc-url");
         }
         if (urls.isEmpty()) {
-            try (Place place = on.open(machine)) {
+            try (Platform platform = on.open(context)) {
                 return run(
                         new ManagedRecovery(
-                                machine, place.network(network.name()), timeout.limit()));
+                                context, platform.network(network.name()), timeout.limit()));
             }
         }
         return run(
-                new HandRunNodes(
+                new UnmanagedNodes(
                         IntStream.range(0, urls.size())
                                 .mapToObj(index ->
                                         RemoteOption.access(
@@ -118,10 +122,11 @@ final class Recover implements Callable<Integer> {
     }
 
     private int run(RecoveryTarget target) throws IOException, InterruptedException {
-        RecoveryOrder order =
-                new RecoveryOrder(
+        RecoveryOptions options =
+                new RecoveryOptions(
                         lost, image, file, dryRun, acceptLoss, confirmed, timeout.limit().time());
-        RecoveryRun recovery = new RecoveryRun(machine.terminal(), machine.clock(), target, order);
+        RecoveryRun recovery =
+                new RecoveryRun(context.terminal(), context.clock(), target, options);
         if (withdraw) {
             recovery.withdraw();
         } else {

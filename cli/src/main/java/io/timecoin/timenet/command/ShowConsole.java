@@ -2,14 +2,16 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
 import io.timecoin.console.Console;
-import io.timecoin.timenet.kubernetes.ClusterPlace;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.kubernetes.ForwardedConsole;
+import io.timecoin.timenet.kubernetes.KubernetesPlatform;
 import io.timecoin.timenet.local.ConsoleView;
 import io.timecoin.timenet.local.ServedConsole;
-import io.timecoin.timenet.place.Place;
+import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -27,9 +29,9 @@ import picocli.CommandLine.Parameters;
                         + "pausing and rolling back rollouts. For a cluster, forwards the port until "
                         + "interrupted.")
 final class ShowConsole implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     @Mixin private final NetworkOption network = new NetworkOption();
-    @Mixin private final PlaceOption on = new PlaceOption();
+    @Mixin private final PlatformOption on = new PlatformOption();
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "The network, as with -n.")
     private Optional<String> name = Optional.empty();
@@ -41,14 +43,14 @@ final class ShowConsole implements Callable<Integer> {
                     "Also serve the console on this port until interrupted, even if the network is down.")
     private Optional<Integer> port = Optional.empty();
 
-    ShowConsole(Machine machine) {
-        this.machine = machine;
+    ShowConsole(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        try (Place place = on.open(machine)) {
-            if (place instanceof ClusterPlace cluster) {
+        try (Platform platform = on.open(context)) {
+            if (platform instanceof KubernetesPlatform cluster) {
                 forward(cluster);
             } else {
                 showLocal();
@@ -57,27 +59,27 @@ final class ShowConsole implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    private void forward(ClusterPlace cluster) throws IOException, InterruptedException {
+    private void forward(KubernetesPlatform cluster) throws IOException, InterruptedException {
         try (ForwardedConsole console = cluster.console(name.or(network::name), port.orElse(0))) {
-            machine.terminal().print(console.address().toString());
+            context.terminal().print(console.address().toString());
             awaitInterrupt();
         }
     }
 
     /** Returns at once if the address could not be written: nobody can use the console without it. */
     private void awaitInterrupt() throws InterruptedException {
-        if (!machine.terminal().outFailed()) {
+        if (!context.terminal().outFailed()) {
             new CountDownLatch(1).await();
         }
     }
 
     private void showLocal() throws InterruptedException {
-        NetworkFolder shown = machine.networks().existing(name.or(network::name));
+        NetworkFolder shown = context.networks().existing(name.or(network::name));
         if (port.isPresent()) {
             serve(shown, port.get());
             return;
         }
-        machine.terminal()
+        context.terminal()
                 .print(
                         ServedConsole.addressWithKey(shown)
                                 .orElseThrow(() -> notServed(shown))
@@ -93,8 +95,8 @@ final class ShowConsole implements Callable<Integer> {
     private void serve(NetworkFolder network, int chosen) throws InterruptedException {
         String key = Console.newKey();
         try (Console console =
-                Console.start(new ConsoleView(machine, network), chosen, key, machine.clock())) {
-            machine.terminal()
+                Console.start(new ConsoleView(context, network), chosen, key, context.clock())) {
+            context.terminal()
                     .print(Console.addressWithKey(console.address().getPort(), key).toString());
             awaitInterrupt();
         } catch (IOException | IllegalArgumentException e) {

@@ -3,13 +3,16 @@ package io.timecoin.timenet.command;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Screen;
-import io.timecoin.cli.Terminal.Drawing;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.Terminal.Capabilities;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.watch.NetworkWait;
 import io.timecoin.timenet.output.NetworkScreen;
-import io.timecoin.timenet.place.Place;
-import io.timecoin.timenet.place.PlacedNetwork;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Platform;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -19,11 +22,11 @@ import picocli.CommandLine.Option;
 /** Implements {@code timenet status}, which prints or watches a network's status. */
 @Command(name = "status", description = "Shows a network's status and any unhealthy conditions.")
 final class Status implements Callable<Integer> {
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
-    private final Machine machine;
-    @Mixin private final PlaceOption on = new PlaceOption();
+    private final CliContext context;
+    @Mixin private final PlatformOption on = new PlatformOption();
     @Mixin private final NetworkOption network = new NetworkOption();
 
     @Option(names = "--watch", description = "Refresh every second.")
@@ -34,22 +37,22 @@ final class Status implements Callable<Integer> {
             description = "text or json; json prints the whole TimeNetwork.")
     private Format format = Format.TEXT;
 
-    Status(Machine machine) {
-        this.machine = machine;
+    Status(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        try (Place place = on.open(machine)) {
-            PlacedNetwork shown = place.network(network.name());
-            if (watch && format == Format.TEXT && machine.terminal().redraws()) {
+        try (Platform platform = on.open(context)) {
+            NetworkClient shown = platform.network(network.name());
+            if (watch && format == Format.TEXT && context.terminal().canRedraw()) {
                 watch(shown);
             }
             ExitCode code = show(shown);
-            while (watch && !machine.terminal().out().checkError()) {
-                Thread.sleep(LOOK_AGAIN);
-                if (machine.terminal().redraws()) {
-                    machine.terminal().out().print(CLEAR_SCREEN);
+            while (watch && !context.terminal().out().checkError()) {
+                Thread.sleep(REFRESH_INTERVAL);
+                if (context.terminal().canRedraw()) {
+                    context.terminal().out().print(CLEAR_SCREEN);
                 }
                 code = show(shown);
             }
@@ -58,34 +61,35 @@ final class Status implements Callable<Integer> {
     }
 
     /** Redraws the screen until the command is interrupted or the network is deleted. */
-    private void watch(PlacedNetwork shown) throws InterruptedException {
-        try (Screen screen = new Screen(machine.terminal())) {
+    private void watch(NetworkClient shown) throws InterruptedException {
+        try (Screen screen = new Screen(context.terminal())) {
             while (true) {
                 NetworkScreen view =
                         new NetworkScreen(
                                 shown.name(),
-                                shown.standing(),
-                                shown.seen(),
-                                machine.clock().instant());
+                                shown.displayState(),
+                                shown.effectiveStatus(),
+                                context.clock().instant());
                 screen.draw(
                         view.lines(
-                                Screen.size(), machine.terminal().drawing() == Drawing.COLOURED));
-                Thread.sleep(LOOK_AGAIN);
+                                Screen.size(),
+                                context.terminal().capabilities() == Capabilities.COLOURED));
+                Thread.sleep(REFRESH_INTERVAL);
             }
         }
     }
 
-    private ExitCode show(PlacedNetwork shown) {
+    private ExitCode show(NetworkClient shown) {
         switch (format) {
-            case TEXT -> NetworkWait.overview(shown).lines().forEach(machine.terminal()::print);
-            case JSON -> machine.terminal().print(json(shown));
+            case TEXT -> NetworkWait.overview(shown).lines().forEach(context.terminal()::print);
+            case JSON -> context.terminal().print(json(shown));
         }
-        return shown.abandoned().isEmpty() ? ExitCode.OK : ExitCode.NOT_FOUND;
+        return shown.unmanagedReason().isEmpty() ? ExitCode.OK : ExitCode.NOT_FOUND;
     }
 
-    private static String json(PlacedNetwork shown) {
+    private static String json(NetworkClient shown) {
         TimeNetwork whole = shown.desired();
-        whole.setStatus(shown.seen());
+        whole.setStatus(shown.effectiveStatus());
         return TimeNetworkCodec.toJson(whole);
     }
 }

@@ -2,18 +2,18 @@ package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.StateFiles;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
 import io.timecoin.timenet.image.ImageStore;
-import io.timecoin.timenet.local.LocalPlatform;
-import io.timecoin.timenet.local.NodeProcesses;
-import io.timecoin.timenet.local.ProcessStep;
 import io.timecoin.timenet.local.ServedConsole;
-import io.timecoin.timenet.local.Supervisor;
-import io.timecoin.timenet.local.SupervisorProcess;
+import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.local.process.ProcessStep;
+import io.timecoin.timenet.local.process.SupervisorProcess;
+import io.timecoin.timenet.local.supervisor.LocalDriver;
+import io.timecoin.timenet.local.supervisor.Supervisor;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** The hidden command that runs a network's supervisor; {@code timenet up} starts it in the background. */
 @Command(name = "supervise", hidden = true, description = "Supervises a network.")
 final class Supervise implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The network.")
     private String name = "";
@@ -31,31 +31,30 @@ final class Supervise implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "PROGRAM", description = "Id of the build that runs it.")
     private String program = "";
 
-    Supervise(Machine machine) {
-        this.machine = machine;
+    Supervise(CliContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws IOException {
-        NetworkFolder network = machine.networks().existing(Optional.of(name));
+        NetworkFolder network = context.networks().existing(Optional.of(name));
         PortBlock ports =
                 StateFiles.read(network.ports(), PortBlock.class)
                         .orElseThrow(() ->
                                 CommandException.failed(
                                         "network " + name + " was never prepared; timenet up"));
         StateLock lock =
-                StateLock.take(network.supervisorLock(), ProcessStep.GRACE)
+                StateLock.acquire(network.supervisorLock(), ProcessStep.GRACE)
                         .orElseThrow(() ->
                                 CommandException.failed(
                                         "network " + name + " has a supervisor already"));
         NodeProcesses processes =
-                new NodeProcesses(network, ImageStore.of(machine), machine.java());
+                new NodeProcesses(network, ImageStore.of(context), context.java());
         try (lock;
-                LocalPlatform platform =
-                        new LocalPlatform(network, processes, ports, machine.clock())) {
+                LocalDriver driver = new LocalDriver(network, processes, ports, context.clock())) {
             new SupervisorProcess(network).recordSelf(program);
-            try (ServedConsole _ = ServedConsole.start(machine, network)) {
-                new Supervisor(network, platform, machine.clock()).run();
+            try (ServedConsole _ = ServedConsole.start(context, network)) {
+                new Supervisor(network, driver, context.clock()).run();
             }
         }
         return ExitCode.OK.number();

@@ -3,7 +3,19 @@ package io.timecoin.timenet.command;
 import io.timecoin.api.text.CheckedOutput;
 import io.timecoin.cli.CommandTree;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.image.ImageBuildCommand;
+import io.timecoin.timenet.command.image.ImageCommand;
+import io.timecoin.timenet.command.image.ImageList;
+import io.timecoin.timenet.command.node.Kill;
+import io.timecoin.timenet.command.node.Logs;
+import io.timecoin.timenet.command.node.NodeTool;
+import io.timecoin.timenet.command.node.Start;
+import io.timecoin.timenet.command.node.Stop;
+import io.timecoin.timenet.command.plan.Plan;
+import io.timecoin.timenet.command.rollout.Promote;
+import io.timecoin.timenet.command.rollout.Rollback;
+import io.timecoin.timenet.command.rollout.Upgrade;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,59 +58,59 @@ public final class TimenetCommand {
      *
      * @param others additional subcommands from other modules
      */
-    public static CommandLine commandLine(Machine machine, CommandLine... others) {
-        CommandLine program = commands(machine).commandLine(List.of());
+    public static CommandLine commandLine(CliContext context, CommandLine... others) {
+        CommandLine program = commands(context).commandLine(List.of());
         Stream.of(others).forEach(program::addSubcommand);
-        return configure(program, machine);
+        return configure(program, context);
     }
 
     /** Builds only the part of the command tree that these arguments need. */
-    public static CommandLine commandLine(Machine machine, List<String> arguments) {
-        return configure(commands(machine).commandLine(arguments), machine);
+    public static CommandLine commandLine(CliContext context, List<String> arguments) {
+        return configure(commands(context).commandLine(arguments), context);
     }
 
-    private static CommandTree commands(Machine machine) {
+    private static CommandTree commands(CliContext context) {
         List<CommandTree> commands =
                 new ArrayList<>(
                         CommandTree.leaves(
-                                new Up(machine),
-                                new JoinNetwork(machine),
-                                new Endorse(machine),
-                                new Plan(machine),
-                                new Status(machine),
-                                new ShowConsole(machine),
-                                new Upgrade(machine),
-                                new Promote(machine),
-                                new Rollback(machine),
-                                new Recover(machine),
-                                new Logs(machine),
-                                new Kill(machine),
-                                new Stop(machine),
-                                new Start(machine)));
+                                new Up(context),
+                                new JoinNetwork(context),
+                                new Endorse(context),
+                                new Plan(context),
+                                new Status(context),
+                                new ShowConsole(context),
+                                new Upgrade(context),
+                                new Promote(context),
+                                new Rollback(context),
+                                new Recover(context),
+                                new Logs(context),
+                                new Kill(context),
+                                new Stop(context),
+                                new Start(context)));
         commands.add(
                 new CommandTree(
                         "node",
-                        () -> new CommandLine(new NodeTool(machine)).setStopAtPositional(true),
+                        () -> new CommandLine(new NodeTool(context)).setStopAtPositional(true),
                         List.of()));
         commands.addAll(
                 CommandTree.leaves(
-                        new Down(machine),
-                        new ListNetworks(machine),
-                        new Faucet(machine),
-                        new Compose(machine),
-                        new Load(machine)));
+                        new Down(context),
+                        new ListNetworks(context),
+                        new Faucet(context),
+                        new Compose(context),
+                        new Load(context)));
         commands.add(
                 CommandTree.of(
                         new ImageCommand(),
                         CommandTree.leaves(
-                                new ImageBuildCommand(machine), new ImageList(machine))));
-        commands.addAll(CommandTree.leaves(new Supervise(machine)));
+                                new ImageBuildCommand(context), new ImageList(context))));
+        commands.addAll(CommandTree.leaves(new Supervise(context)));
         return CommandTree.of(new TimenetCommand(), commands);
     }
 
-    private static CommandLine configure(CommandLine program, Machine machine) {
+    private static CommandLine configure(CommandLine program, CliContext context) {
         program.getCommandSpec().usageMessage().footer(FOOTER);
         return program.setCaseInsensitiveEnumValuesAllowed(true)
-                .setExecutionExceptionHandler(new FailureHandler(machine.terminal()));
+                .setExecutionExceptionHandler(new FailureHandler(context.terminal()));
     }
 }

@@ -3,13 +3,21 @@ package io.timecoin.timenet.command;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.command.option.ManifestArgument;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.TimeoutOption;
+import io.timecoin.timenet.command.plan.PlanPrinter;
+import io.timecoin.timenet.command.watch.NetworkWait;
+import io.timecoin.timenet.command.watch.WaitCondition;
+import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.kubernetes.CurrentCluster;
 import io.timecoin.timenet.output.StatusLines;
-import io.timecoin.timenet.place.Place;
-import io.timecoin.timenet.place.PlacedNetwork;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Platform;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -31,12 +39,12 @@ import picocli.CommandLine.Option;
                 "Creates or updates the network in a manifest and waits until it runs. Without "
                         + "a file, resumes the existing network unchanged.")
 final class Up implements Callable<Integer> {
-    private final Machine machine;
-    @Mixin private final PlaceOption on = new PlaceOption();
+    private final CliContext context;
+    @Mixin private final PlatformOption on = new PlatformOption();
     @Mixin private final NetworkOption network = new NetworkOption();
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
-    @Mixin private final NetworkFile file = new NetworkFile();
+    @Mixin private final ManifestArgument file = new ManifestArgument();
 
     @Option(
             names = "--dry-run",
@@ -87,8 +95,8 @@ final class Up implements Callable<Integer> {
             description = "text, or json for the network's endpoints and credentials.")
     private Format format = Format.TEXT;
 
-    Up(Machine machine) {
-        this.machine = machine;
+    Up(CliContext context) {
+        this.context = context;
     }
 
     @Override
@@ -96,52 +104,58 @@ final class Up implements Callable<Integer> {
         checkOptions();
         CurrentCluster cluster = new CurrentCluster(install, registry);
         if (dryRun) {
-            try (Place place = on.open(machine, portBase, advertised, zones, cluster)) {
-                return new Planning(machine, format).show(place, file, network.name());
+            try (Platform platform = on.open(context, portBase, advertised, zones, cluster)) {
+                return new PlanPrinter(context, format).show(platform, file, network.name());
             }
         }
         WaitLimit limit = timeout.limit();
-        Instant start = machine.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        try (Place place = on.open(machine, portBase, advertised, zones, cluster)) {
-            Optional<PlacedNetwork> resumed =
-                    file.isGiven() ? Optional.empty() : place.resume(network.name());
+        Instant start = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+        try (Platform platform = on.open(context, portBase, advertised, zones, cluster)) {
+            Optional<NetworkClient> resumed =
+                    file.isGiven() ? Optional.empty() : platform.resume(network.name());
             if (resumed.isPresent()) {
-                PlacedNetwork running = resumed.get();
-                machine.terminal()
-                        .say(
+                NetworkClient running = resumed.get();
+                context.terminal()
+                        .printErr(
                                 "network %s resumes unchanged; timenet up FILE applies a manifest"
                                         .formatted(running.name()));
-                return follow(running, Goal.running(running.status()), start, limit);
+                return awaitNetwork(running, WaitCondition.running(running.status()), start, limit);
             }
-            PlacedNetwork running =
-                    place.bringUp(
-                            file.read(machine, network.name()), file.path(machine).toString());
-            return follow(running, Goal.spec(running.desired().getSpec()), start, limit);
+            NetworkClient running =
+                    platform.createOrUpdate(
+                            file.read(context, network.name()), file.path(context).toString());
+            return awaitNetwork(
+                    running, WaitCondition.spec(running.desired().getSpec()), start, limit);
         }
     }
 
-    private int follow(PlacedNetwork running, Goal goal, Instant start, WaitLimit limit)
+    private int awaitNetwork(
+            NetworkClient running, WaitCondition condition, Instant start, WaitLimit limit)
             throws InterruptedException {
         int exitCode =
-                new NetworkWait(progress(), running, goal, eventsBefore(start, running.events()))
+                new NetworkWait(
+                                progress(),
+                                running,
+                                condition,
+                                eventsBefore(start, running.events()))
                         .await(limit, NetworkWait::printOverview);
         if (format == Format.JSON) {
-            machine.terminal().print(StateFiles.toJson(running.access()));
+            context.terminal().print(StateFiles.toJson(running.access()));
         }
         return exitCode;
     }
 
     /** With JSON output, progress goes to standard error. */
-    private Machine progress() {
-        PrintStream err = machine.terminal().err();
+    private CliContext progress() {
+        PrintStream err = context.terminal().err();
         return switch (format) {
-            case TEXT -> machine;
+            case TEXT -> context;
             case JSON ->
-                    new Machine(
-                            machine.directories(),
-                            machine.java(),
-                            machine.checkout(),
-                            machine.clock(),
+                    new CliContext(
+                            context.directories(),
+                            context.java(),
+                            context.checkout(),
+                            context.clock(),
                             new Terminal(err, err, false));
         };
     }
@@ -153,11 +167,11 @@ final class Up implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        only(PlaceOption.Kind.LOCAL, "--port-base", portBase.isPresent());
-        only(PlaceOption.Kind.LOCAL, "--advertise", advertised.isPresent());
-        only(PlaceOption.Kind.KIND, "--zones", zones);
-        only(PlaceOption.Kind.CURRENT, "--install", install);
-        only(PlaceOption.Kind.CURRENT, "--registry", registry.isPresent());
+        requirePlatform(PlatformOption.Kind.LOCAL, "--port-base", portBase.isPresent());
+        requirePlatform(PlatformOption.Kind.LOCAL, "--advertise", advertised.isPresent());
+        requirePlatform(PlatformOption.Kind.KIND, "--zones", zones);
+        requirePlatform(PlatformOption.Kind.CURRENT, "--install", install);
+        requirePlatform(PlatformOption.Kind.CURRENT, "--registry", registry.isPresent());
         registry.ifPresent(Up::checkRegistry);
     }
 
@@ -169,7 +183,7 @@ final class Up implements Callable<Integer> {
         }
     }
 
-    private void only(PlaceOption.Kind place, String option, boolean given) {
+    private void requirePlatform(PlatformOption.Kind place, String option, boolean given) {
         if (given && on.kind() != place) {
             throw CommandException.badInput(
                     "%s goes with --on %s only"

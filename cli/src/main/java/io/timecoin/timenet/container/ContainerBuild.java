@@ -1,15 +1,15 @@
 package io.timecoin.timenet.container;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Build;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.ImageBuild;
 import io.timecoin.timenet.image.ImageStore;
-import io.timecoin.timenet.image.Processor;
 import io.timecoin.timenet.image.TrainedCaches;
 import io.timecoin.timenet.image.Training;
-import io.timecoin.timenet.local.TrainingRun;
+import io.timecoin.timenet.local.NodeTraining;
 import io.timecoin.timenet.testnet.TestnetLayout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,12 +33,12 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     public static final String JAVA = "eclipse-temurin:25-jre";
 
     /** Creates a builder for the context's checkout. */
-    public static ContainerBuild on(Machine machine) {
+    public static ContainerBuild on(CliContext context) {
         return new ContainerBuild(
-                machine.requireCheckout(),
-                ImageStore.of(machine).root().resolve(".containers"),
-                machine.clock(),
-                machine.terminal()::say);
+                context.requireCheckout(),
+                ImageStore.of(context).root().resolve(".containers"),
+                context.clock(),
+                context.terminal()::printErr);
     }
 
     /** Whether the reference names the single-container testnet image. */
@@ -56,7 +56,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
         if (!isOperator(name)) {
             return Distribution.ofCheckout(checkout).build();
         }
-        OperatorProgram program = OperatorProgram.ofCheckout(checkout, Processor.here());
+        OperatorProgram program = OperatorProgram.ofCheckout(checkout, Architecture.current());
         return Build.of(Distribution.commit(checkout), program.jars(), program.jvmFlags());
     }
 
@@ -68,10 +68,10 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
      */
     public void archive(ImageReference name, Map<String, String> settings, String base, Path file)
             throws IOException {
-        if (!Processor.here().isThisMachine()) {
+        if (!Architecture.current().isThisMachine()) {
             say.accept("this machine does not run Linux, so the image is based on " + base);
-            writer(new Base.Jre(base), Processor.here())
-                    .archive(untrained(name, settings, Processor.here()), file);
+            writer(new BaseImage.Jre(base), Architecture.current())
+                    .archive(untrained(name, settings, Architecture.current()), file);
             return;
         }
         JavaRuntime runtime = JavaRuntime.linkedIn(work, say);
@@ -84,11 +84,11 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                                 Distribution.ofCheckout(checkout),
                                 new TrainedCaches(
                                         runtime.caches(),
-                                        new TrainingRun(runtime.java(), clock, say)),
+                                        new NodeTraining(runtime.java(), clock, say)),
                                 isTestnet(name)
                                         ? new TestnetTraining(runtime, say).cacheOf(checkout)
                                         : Optional.empty());
-        writer(new Base.Scratch(runtime), Processor.here()).archive(image, file);
+        writer(new BaseImage.Scratch(runtime), Architecture.current()).archive(image, file);
     }
 
     /**
@@ -98,13 +98,13 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
      */
     public void push(ImageReference name, Map<String, String> settings, String base)
             throws IOException {
-        writer(new Base.Jre(base), Processor.here())
-                .push(untrained(name, settings, Processor.here()), name);
+        writer(new BaseImage.Jre(base), Architecture.current())
+                .push(untrained(name, settings, Architecture.current()), name);
     }
 
     /** Pulls a release's base image for one architecture, so that a missing one fails early. */
-    public void pullBase(String base, Processor processor) throws IOException {
-        writer(new Base.Jre(base), processor).pullBase();
+    public void pullBase(String base, Architecture architecture) throws IOException {
+        writer(new BaseImage.Jre(base), architecture).pullBase();
     }
 
     /**
@@ -114,31 +114,32 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
      * @param base the Java base image
      * @param archive the file to write; if empty, the image is pushed
      */
-    public void release(ImageIndex index, Processor processor, String base, Optional<Path> archive)
+    public void release(
+            ImageIndex index, Architecture architecture, String base, Optional<Path> archive)
             throws IOException {
-        ContainerImage image = untrained(index.name(), Map.of(), processor);
-        ContainerWriter writer = writer(new Base.Jre(base), processor);
+        ContainerImage image = untrained(index.name(), Map.of(), architecture);
+        ContainerWriter writer = writer(new BaseImage.Jre(base), architecture);
         if (archive.isPresent()) {
             writer.archive(image, archive.get());
         } else {
-            writer.push(image, index.imageFor(processor.label()));
+            writer.push(image, index.imageFor(architecture.label()));
         }
     }
 
     /** Omits the AOT cache: it is valid only for the JVM that trained it, and the base image's cannot run here. */
     private ContainerImage untrained(
-            ImageReference name, Map<String, String> settings, Processor processor)
+            ImageReference name, Map<String, String> settings, Architecture architecture)
             throws IOException {
         return isOperator(name)
                 ? operator(
                         name,
                         settings,
-                        OperatorProgram.ofCheckout(checkout, processor),
+                        OperatorProgram.ofCheckout(checkout, architecture),
                         Optional.empty())
                 : node(
                         name,
                         settings,
-                        Distribution.ofCheckout(checkout).with(processor.natives(checkout)),
+                        Distribution.ofCheckout(checkout).with(architecture.natives(checkout)),
                         Training.NONE,
                         Optional.empty());
     }
@@ -146,7 +147,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     private ContainerImage trainedOperator(
             ImageReference name, Map<String, String> settings, JavaRuntime runtime)
             throws IOException {
-        OperatorProgram program = OperatorProgram.ofCheckout(checkout, Processor.here());
+        OperatorProgram program = OperatorProgram.ofCheckout(checkout, Architecture.current());
         return operator(
                 name,
                 settings,
@@ -179,7 +180,7 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                 : NodeImage.of(name, build.build(name, settings));
     }
 
-    private ContainerWriter writer(Base base, Processor processor) {
-        return new ContainerWriter(base, processor, work.resolve("layers"), clock);
+    private ContainerWriter writer(BaseImage base, Architecture architecture) {
+        return new ContainerWriter(base, architecture, work.resolve("layers"), clock);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Describes the container image of a Java program, excluding its Java runtime ({@link Base}).
+ * Describes the container image of a Java program, excluding its Java runtime ({@link BaseImage}).
  *
  * @param commit the source commit
  * @param environment the program's environment variables

@@ -21,9 +21,9 @@ import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
 import com.google.cloud.tools.jib.json.JsonTemplateMapper;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.NativeCode;
-import io.timecoin.timenet.image.Processor;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -45,10 +45,10 @@ import java.util.regex.Pattern;
 /**
  * Writes container images with Jib, without a container daemon.
  *
- * @param processor the target architecture
+ * @param architecture the target architecture
  * @param cache the layer cache folder
  */
-record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) {
+record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Clock clock) {
     /** Archives are world-readable, because another user may load them. */
     private static final Set<PosixFilePermission> READABLE =
             PosixFilePermissions.fromString("rw-r--r--");
@@ -112,7 +112,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
      * @throws CommandException if it cannot be pulled
      */
     void pullBase() throws IOException {
-        if (base instanceof Base.Jre(String name) && !jibName(name).isScratch()) {
+        if (base instanceof BaseImage.Jre(String name) && !jibName(name).isScratch()) {
             pull(jibName(name));
         }
     }
@@ -127,7 +127,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
         try {
             TarImage copy = TarImage.at(folder.resolve("base.tar")).named(jibName("base"));
             Jib.from(inRegistry(name))
-                    .setPlatforms(Set.of(new Platform(processor.label(), "linux")))
+                    .setPlatforms(Set.of(new Platform(architecture.label(), "linux")))
                     .containerize(
                             cached(Containerizer.to(copy))
                                     .setAllowInsecureRegistries(isBaseOnThisMachine())
@@ -153,8 +153,8 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
 
     private boolean isBaseOnThisMachine() {
         return switch (base) {
-            case Base.Scratch _ -> true;
-            case Base.Jre(String name) -> isOnThisMachine(jibName(name));
+            case BaseImage.Scratch _ -> true;
+            case BaseImage.Jre(String name) -> isOnThisMachine(jibName(name));
         };
     }
 
@@ -202,7 +202,7 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
                                 .setAllowInsecureRegistries(isBaseOnThisMachine()));
                 builder =
                         HealthCheck.addedTo(unchecked, base.java(), image.healthCheck())
-                                .setPlatforms(Set.of(new Platform(processor.label(), "linux")))
+                                .setPlatforms(Set.of(new Platform(architecture.label(), "linux")))
                                 .setCreationTime(clock.instant());
             }
             builder.containerize(cached(target));
@@ -238,25 +238,28 @@ record ContainerWriter(Base base, Processor processor, Path cache, Clock clock) 
         List<FileEntriesLayer> layers = new ArrayList<>();
         JibContainerBuilder builder =
                 switch (base) {
-                    case Base.Scratch(JavaRuntime runtime) -> {
+                    case BaseImage.Scratch(JavaRuntime runtime) -> {
                         layers.add(SystemFiles.libraries(runtime, image.nativeLibraries()));
                         layers.add(SystemFiles.settings(folder.resolve("etc")));
                         layers.add(runtime.layer());
                         yield Jib.fromScratch();
                     }
-                    case Base.Jre(String name) -> Jib.from(inRegistry(jibName(name)));
+                    case BaseImage.Jre(String name) -> Jib.from(inRegistry(jibName(name)));
                 };
         layers.add(SystemFiles.writable(folder.resolve("empty"), image.data().stream().toList()));
-        NativeCode nativeCode = new NativeCode(processor, folder.resolve("jars"));
+        NativeCode nativeCode = new NativeCode(architecture, folder.resolve("jars"));
         for (FileEntriesLayer layer : image.layers()) {
             // A scratch image targets this machine, and its AOT cache requires unmodified jars.
-            layers.add(base instanceof Base.Scratch ? layer : Layers.shippable(layer, nativeCode));
+            layers.add(
+                    base instanceof BaseImage.Scratch
+                            ? layer
+                            : Layers.shippable(layer, nativeCode));
         }
         image.data().ifPresent(data -> builder.addVolume(AbsoluteUnixPath.fromPath(data)));
         image.ports().forEach(port -> builder.addExposedPort(Port.tcp(port)));
         Instant now = clock.instant();
         return builder.setFileEntriesLayers(layers)
-                .setPlatforms(Set.of(new Platform(processor.label(), "linux")))
+                .setPlatforms(Set.of(new Platform(architecture.label(), "linux")))
                 .setUser(ContainerImage.USER)
                 .setEnvironment(environment(image))
                 .setEntrypoint(entrypoint(image))

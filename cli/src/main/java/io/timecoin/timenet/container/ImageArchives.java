@@ -2,8 +2,8 @@ package io.timecoin.timenet.container;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.image.Build;
 import io.timecoin.timenet.image.Distribution;
@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Builds and caches container image archives on this machine, one per name and tag. */
-public record ImageArchives(Machine machine) {
+public record ImageArchives(CliContext context) {
     /** The inputs of an archive, stored next to it. */
     record Origin(Build build, Map<String, String> settings) {}
 
     /** Returns an image's archive, building it if it is missing or has the checkout's version but a different build. */
     public Path require(ImageReference image) {
-        Path archive = place(image);
+        Path archive = archivePath(image);
         if (Files.exists(archive)) {
             return isOutdated(image)
                     ? build(image, origin(image).map(Origin::settings).orElse(Map.of()))
@@ -42,8 +42,8 @@ public record ImageArchives(Machine machine) {
 
     private boolean isOutdated(ImageReference image) {
         return image.tag().equals(Version.NUMBER)
-                && machine.checkout().isPresent()
-                && !ContainerBuild.on(machine).buildOf(image).isIn(buildIn(image));
+                && context.checkout().isPresent()
+                && !ContainerBuild.on(context).buildOf(image).isIn(buildIn(image));
     }
 
     private Optional<Origin> origin(ImageReference image) {
@@ -51,7 +51,7 @@ public record ImageArchives(Machine machine) {
     }
 
     private Path originFile(ImageReference image) {
-        return Path.of(place(image) + ".json");
+        return Path.of(archivePath(image) + ".json");
     }
 
     /** Builds an image's archive, replacing any with the same name and tag. */
@@ -65,10 +65,10 @@ public record ImageArchives(Machine machine) {
      * @param base see {@link ContainerBuild#archive}
      */
     public Path build(ImageReference image, Map<String, String> settings, String base) {
-        Path archive = place(image);
-        machine.terminal().say("building container image " + image);
+        Path archive = archivePath(image);
+        context.terminal().printErr("building container image " + image);
         try {
-            ContainerBuild containers = ContainerBuild.on(machine);
+            ContainerBuild containers = ContainerBuild.on(context);
             containers.archive(image, settings, base, archive);
             StateFiles.write(originFile(image), new Origin(containers.buildOf(image), settings));
         } catch (IOException e) {
@@ -78,8 +78,8 @@ public record ImageArchives(Machine machine) {
     }
 
     /** Replaces slashes in the name with plus signs, which image names cannot contain. */
-    private Path place(ImageReference image) {
-        return machine.directories()
+    private Path archivePath(ImageReference image) {
+        return context.directories()
                 .images()
                 .resolveSibling("archives")
                 .resolve(image.name().replace('/', '+') + "-" + image.tag() + ".tar");

@@ -1,10 +1,10 @@
 package io.timecoin.timenet.container;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.JvmOptions;
 import io.timecoin.timenet.image.NativeCode;
-import io.timecoin.timenet.image.Processor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
      *
      * @throws CommandException if it has not been built
      */
-    static OperatorProgram ofCheckout(Path root, Processor processor) {
+    static OperatorProgram ofCheckout(Path root, Architecture architecture) {
         Path module = root.resolve("operator/controller");
         Path target = module.resolve("target");
         if (!Files.isReadable(target.resolve(RUNNER))) {
@@ -44,7 +44,7 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
                 StateFiles.names(target.resolve(LIB)).stream()
                         .map(target.resolve(LIB)::resolve)
                         .toList(),
-                processor.natives(root),
+                architecture.natives(root),
                 JvmOptions.read(module.resolve("src/main/image/jvm.options")));
     }
 

@@ -1,10 +1,10 @@
 package io.timecoin.timenet.container;
 
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.ChildProcess;
-import io.timecoin.cli.machine.Fingerprint;
-import io.timecoin.cli.machine.PortClaim;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.ChildProcess;
+import io.timecoin.cli.context.Fingerprint;
+import io.timecoin.cli.context.PortClaim;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.NativeCode;
@@ -59,15 +59,15 @@ record OperatorTraining(JavaRuntime runtime, Clock clock, Consumer<String> say) 
                                     .redirectErrorStream(true)
                                     .redirectOutput(log.toFile()));
             try {
-                if (!Waiting.until(
+                if (!Poller.until(
                                 RUN_LIMIT, () -> !process.isAlive() || isStarted(client, operator))
                         || !process.isAlive()) {
-                    without("it did not start: " + lastLine(log));
+                    warnNoCache("it did not start: " + lastLine(log));
                     return;
                 }
                 process.toHandle().destroy();
-                if (!Waiting.until(WRITE_LIMIT, () -> !process.isAlive()) || !Files.exists(cache)) {
-                    without(lastLine(log));
+                if (!Poller.until(WRITE_LIMIT, () -> !process.isAlive()) || !Files.exists(cache)) {
+                    warnNoCache(lastLine(log));
                 }
             } finally {
                 process.destroyForcibly();
@@ -108,7 +108,7 @@ record OperatorTraining(JavaRuntime runtime, Clock clock, Consumer<String> say) 
         }
     }
 
-    private void without(String reason) {
+    private void warnNoCache(String reason) {
         say.accept("the operator's image has no trained cache and starts slower: " + reason);
     }
 

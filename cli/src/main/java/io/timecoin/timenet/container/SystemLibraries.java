@@ -40,7 +40,7 @@ final class SystemLibraries {
             throws IOException {
         NavigableSet<Path> found = new TreeSet<>();
         for (Path binary : binaries) {
-            found.addAll(read(binary, listed(binary), own));
+            found.addAll(read(binary, runLdd(binary), own));
         }
         for (Path library : List.copyOf(found)) {
             NAME_SERVICES.stream()
@@ -60,7 +60,7 @@ final class SystemLibraries {
         }
     }
 
-    private static String listed(Path binary) throws IOException {
+    private static String runLdd(Path binary) throws IOException {
         Process ldd =
                 new ProcessBuilder("ldd", binary.toString()).redirectErrorStream(true).start();
         return new String(ldd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -76,7 +76,8 @@ final class SystemLibraries {
                 .forEach(line -> {
                     if (!line.group(2).equals("not found")) {
                         found.add(Path.of(line.group(2)));
-                    } else if (own.stream().noneMatch(folder -> holds(folder, line.group(1)))) {
+                    } else if (own.stream()
+                            .noneMatch(folder -> containsLibrary(folder, line.group(1)))) {
                         throw CommandException.failed(
                                 binary
                                         + " needs "
@@ -87,7 +88,7 @@ final class SystemLibraries {
         return found.stream().filter(fromOutside).toList();
     }
 
-    private static boolean holds(Path folder, String library) {
+    private static boolean containsLibrary(Path folder, String library) {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.anyMatch(file -> file.endsWith(library));
         } catch (IOException e) {

@@ -1,9 +1,9 @@
 package io.timecoin.timenet.container;
 
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.ChildProcess;
-import io.timecoin.cli.machine.Fingerprint;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.ChildProcess;
+import io.timecoin.cli.context.Fingerprint;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
@@ -63,7 +63,7 @@ record TestnetTraining(JavaRuntime runtime, Consumer<String> say) {
                                 .redirectErrorStream(true)
                                 .redirectOutput(log.toFile()));
         try {
-            if (!Waiting.until(RUN_LIMIT, () -> !process.isAlive()) || !Files.exists(cache)) {
+            if (!Poller.until(RUN_LIMIT, () -> !process.isAlive()) || !Files.exists(cache)) {
                 say.accept(
                         "the testnet's image has no trained cache and starts slower; see " + log);
             }

@@ -26,7 +26,7 @@ final class TrainingApiServer implements AutoCloseable {
                     """);
 
     /** Leader election checks its permissions first. */
-    private static final byte[] ALL_RIGHTS =
+    private static final byte[] ALL_PERMISSIONS =
             bytes(
                     """
                     {"apiVersion":"authorization.k8s.io/v1","kind":"SelfSubjectRulesReview",
@@ -40,7 +40,7 @@ final class TrainingApiServer implements AutoCloseable {
     TrainingApiServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
-        server.createContext("/", TrainingApiServer::answer);
+        server.createContext("/", TrainingApiServer::handle);
         server.start();
     }
 
@@ -48,7 +48,7 @@ final class TrainingApiServer implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void handle(HttpExchange exchange) throws IOException {
         boolean read = exchange.getRequestMethod().equals("GET");
         String query = Optional.ofNullable(exchange.getRequestURI().getQuery()).orElse("");
         if (exchange.getRequestHeaders().containsKey("Upgrade")) {
@@ -58,7 +58,7 @@ final class TrainingApiServer implements AutoCloseable {
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
         } else if (exchange.getRequestURI().getPath().endsWith("/selfsubjectrulesreviews")) {
-            send(exchange, HttpURLConnection.HTTP_CREATED, ALL_RIGHTS);
+            send(exchange, HttpURLConnection.HTTP_CREATED, ALL_PERMISSIONS);
         } else if (!read) {
             send(exchange, HttpURLConnection.HTTP_OK, exchange.getRequestBody().readAllBytes());
         } else if (exchange.getRequestURI().getPath().contains("/leases/")) {

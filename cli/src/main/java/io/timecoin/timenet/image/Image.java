@@ -1,6 +1,6 @@
 package io.timecoin.timenet.image;
 
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.StateFiles;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

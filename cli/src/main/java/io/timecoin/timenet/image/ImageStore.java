@@ -1,9 +1,9 @@
 package io.timecoin.timenet.image;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateFiles;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,8 +26,8 @@ public record ImageStore(Path root) {
 
     private static final String BUILDING = ".building-";
 
-    public static ImageStore of(Machine machine) {
-        return new ImageStore(machine.directories().images());
+    public static ImageStore of(CliContext context) {
+        return new ImageStore(context.directories().images());
     }
 
     public Optional<Image> find(ImageReference name) {
@@ -81,7 +81,7 @@ public record ImageStore(Path root) {
     }
 
     private StateLock lock(String name) {
-        return StateLock.take(root.resolve(name), BUILD_WAIT)
+        return StateLock.acquire(root.resolve(name), BUILD_WAIT)
                 .orElseThrow(() ->
                         CommandException.failed(
                                 "another timenet is building an image; try again when it is done"));

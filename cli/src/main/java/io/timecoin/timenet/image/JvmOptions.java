@@ -1,7 +1,7 @@
 package io.timecoin.timenet.image;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.StateFiles;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -27,7 +27,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * @param target the platform that the files are for
  * @param scratch a folder for rewritten jars
  */
-public record NativeCode(Processor target, Path scratch) {
+public record NativeCode(Architecture target, Path scratch) {
     /** The file of the crypto provider's library on Linux: the only one that the operator and the wallet need. */
     public static final String CRYPTO_LIBRARY = "libamazonCorrettoCryptoProvider.so";
 

@@ -1,7 +1,7 @@
 package io.timecoin.timenet.image;
 
-import io.timecoin.cli.machine.Fingerprint;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.Fingerprint;
+import io.timecoin.cli.context.StateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -32,7 +32,7 @@ public sealed interface Cluster permits CurrentCluster, KindCluster, SourceClust
     }
 
     /** Whether images are loaded from local archives instead of being pulled. */
-    default boolean takesArchives() {
+    default boolean acceptsArchives() {
         return true;
     }
 

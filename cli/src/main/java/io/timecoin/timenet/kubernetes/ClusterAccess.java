@@ -6,7 +6,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
-import io.timecoin.timenet.place.NetworkAccess;
+import io.timecoin.timenet.platform.NetworkAccess;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

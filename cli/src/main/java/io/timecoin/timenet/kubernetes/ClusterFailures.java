@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Translates Kubernetes API errors and connection failures into actionable messages. */
 public final class ClusterFailures {
     /** The lowest HTTP status code; a lower code means that there was no response. */
-    private static final int LOWEST_ANSWER = 100;
+    private static final int MIN_HTTP_STATUS = 100;
 
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
@@ -19,10 +19,12 @@ public final class ClusterFailures {
     private ClusterFailures() {}
 
     public static CommandException explain(KubernetesClientException failure) {
-        return failure.getCode() < LOWEST_ANSWER ? silent(failure) : answered(failure);
+        return failure.getCode() < MIN_HTTP_STATUS
+                ? explainNoResponse(failure)
+                : explainResponse(failure);
     }
 
-    private static CommandException silent(KubernetesClientException failure) {
+    private static CommandException explainNoResponse(KubernetesClientException failure) {
         return failed(
                 ExitCode.NOT_FOUND,
                 "the cluster's API server does not answer ("
@@ -31,7 +33,7 @@ public final class ClusterFailures {
                 failure);
     }
 
-    private static CommandException answered(KubernetesClientException failure) {
+    private static CommandException explainResponse(KubernetesClientException failure) {
         return switch (failure.getCode()) {
             case UNAUTHORIZED ->
                     failed(
@@ -42,12 +44,20 @@ public final class ClusterFailures {
             case FORBIDDEN ->
                     failed(
                             ExitCode.FAILED,
-                            said(failure) + "; the user of the kubeconfig lacks that permission",
+                            statusMessage(failure)
+                                    + "; the user of the kubeconfig lacks that permission",
                             failure);
-            case NOT_FOUND -> failed(ExitCode.NOT_FOUND, said(failure), failure);
+            case NOT_FOUND -> failed(ExitCode.NOT_FOUND, statusMessage(failure), failure);
             case UNPROCESSABLE ->
-                    failed(ExitCode.BAD_INPUT, "the cluster rejected the request: " + said(failure), failure);
-            default -> failed(ExitCode.FAILED, "the cluster returned an error: " + said(failure), failure);
+                    failed(
+                            ExitCode.BAD_INPUT,
+                            "the cluster rejected the request: " + statusMessage(failure),
+                            failure);
+            default ->
+                    failed(
+                            ExitCode.FAILED,
+                            "the cluster returned an error: " + statusMessage(failure),
+                            failure);
         };
     }
 
@@ -55,7 +65,7 @@ public final class ClusterFailures {
         return new CommandException(code, message, cause);
     }
 
-    private static String said(KubernetesClientException failure) {
+    private static String statusMessage(KubernetesClientException failure) {
         return Optional.ofNullable(failure.getStatus())
                 .map(Status::getMessage)
                 .orElseGet(() -> String.valueOf(failure.getMessage()));

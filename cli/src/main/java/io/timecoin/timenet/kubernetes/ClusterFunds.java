@@ -85,7 +85,7 @@ final class ClusterFunds implements Funds {
         for (Duration waited = Duration.ZERO;
                 waited.compareTo(LOCK_TIMEOUT) < 0;
                 waited = waited.plus(RETRY)) {
-            Optional<FundingLease> lease = leases.take(client, network, holder);
+            Optional<FundingLease> lease = leases.tryAcquire(client, network, holder);
             if (lease.isPresent()) {
                 return lease.get()::close;
             }

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.ContainerImage;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.timenet.container.ContainerBuild;
@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Loads images onto the nodes of a cluster that does not pull from a registry. */
-record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) {
+record ClusterImages(CliContext context, Cluster cluster, KubernetesClient client) {
     /**
      * Loads an image, building it if needed, unless every node has it. Warns if its tag is misleading.
      *
@@ -26,28 +26,30 @@ record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) 
      * would switch builds at their next restart, outside a rollout.
      */
     void require(ImageReference image) {
-        if (image.isDigest() || !cluster.takesArchives()) {
+        if (image.isDigest() || !cluster.acceptsArchives()) {
             return;
         }
         if (!isOnEveryNode(client, image)) {
             load(image);
         } else if (ContainerBuild.isOperator(image) && holdsAnotherBuild(image)) {
             load(image);
-            machine.terminal().say("restarting the operator, which ran another build of " + image);
+            context.terminal()
+                    .printErr("restarting the operator, which ran another build of " + image);
             client.pods()
-                    .inNamespace(Installation.NAMESPACE)
-                    .withLabel(Labels.APPLICATION, Installation.NAME)
+                    .inNamespace(OperatorInstaller.NAMESPACE)
+                    .withLabel(Labels.APPLICATION, OperatorInstaller.NAME)
                     .delete();
         }
-        if (!ContainerBuild.isOperator(image) && machine.checkout().isPresent()) {
-            notice(image).ifPresent(machine.terminal()::say);
+        if (!ContainerBuild.isOperator(image) && context.checkout().isPresent()) {
+            notice(image).ifPresent(context.terminal()::printErr);
         }
     }
 
     private void load(ImageReference image) {
-        ImageArchives archives = new ImageArchives(machine);
+        ImageArchives archives = new ImageArchives(context);
         Path archive = archives.require(image);
-        machine.terminal().say("loading image %s into %s".formatted(image, cluster.description()));
+        context.terminal()
+                .printErr("loading image %s into %s".formatted(image, cluster.description()));
         cluster.load(archive);
         archives.buildIn(image)
                 .ifPresentOrElse(
@@ -60,7 +62,7 @@ record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) 
         if (loaded(image).isEmpty() && !isEarlierVersion(image.tag())) {
             return Optional.empty();
         }
-        Build checkout = ContainerBuild.on(machine).buildOf(image);
+        Build checkout = ContainerBuild.on(context).buildOf(image);
         boolean taken =
                 holdsAnotherBuild(checkout.image()) && isOnEveryNode(client, checkout.image());
         return checkout.noticeAbout(
@@ -82,8 +84,8 @@ record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) 
     private boolean holdsAnotherBuild(ImageReference image) {
         Optional<Build> loaded = loaded(image);
         return loaded.isPresent()
-                && machine.checkout().isPresent()
-                && !ContainerBuild.on(machine).buildOf(image).isIn(loaded);
+                && context.checkout().isPresent()
+                && !ContainerBuild.on(context).buildOf(image).isIn(loaded);
     }
 
     /** Returns the build that was last loaded into this cluster under this name. */
@@ -92,7 +94,7 @@ record ClusterImages(Machine machine, Cluster cluster, KubernetesClient client) 
     }
 
     private Path record(ImageReference image) {
-        return machine.directories()
+        return context.directories()
                 .clusters()
                 .resolve(cluster.option() + "-images")
                 .resolve(image.name())

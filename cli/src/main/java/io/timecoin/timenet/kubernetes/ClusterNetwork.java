@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Table;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -23,11 +23,11 @@ import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
-import io.timecoin.operator.rollout.LastSeen;
+import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.timenet.load.Funds;
-import io.timecoin.timenet.place.NetworkAccess;
-import io.timecoin.timenet.place.PlacedNetwork;
-import io.timecoin.timenet.place.RunningNodes;
+import io.timecoin.timenet.platform.NetworkAccess;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.RunningNodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
 
 /** The client of a network on Kubernetes, backed by its TimeNetwork resource. */
 record ClusterNetwork(
-        Machine machine, Cluster cluster, KubernetesClient client, String namespace, String name)
-        implements PlacedNetwork {
+        CliContext context, Cluster cluster, KubernetesClient client, String namespace, String name)
+        implements NetworkClient {
     /** How soon following a log ends after its output was closed or has failed. */
     private static final Duration OUTPUT_CHECK_INTERVAL = Duration.ofMillis(200);
 
@@ -76,16 +76,17 @@ record ClusterNetwork(
 
     /** Always true: the status carries its observed generation, and is not rewritten while nothing changes. */
     @Override
-    public boolean lookedAtSince(Instant time) {
+    public boolean isObservedSince(Instant time) {
         return true;
     }
 
     /** Plans from the operator's status, without contacting the masternodes. */
     @Override
     public ChangePlan forecast(TimeNetwork wanted) {
-        Instant now = machine.clock().instant();
+        Instant now = context.clock().instant();
         TimeNetwork resolved = JoinedChain.resolve(wanted, this::genesis);
-        return Forecast.of(resolved, LastSeen.of(desired(), wanted, now), status(), now, false);
+        return Forecast.of(
+                resolved, StoredObservation.of(desired(), wanted, now), status(), now, false);
     }
 
     private Optional<Genesis> genesis() {
@@ -103,7 +104,7 @@ record ClusterNetwork(
 
     /** Always empty: Kubernetes restarts an operator that exits. */
     @Override
-    public Optional<String> abandoned() {
+    public Optional<String> unmanagedReason() {
         return Optional.empty();
     }
 
@@ -118,7 +119,7 @@ record ClusterNetwork(
     }
 
     @Override
-    public boolean whole() {
+    public boolean hasNoStoppedNodes() {
         return true;
     }
 
@@ -158,7 +159,7 @@ record ClusterNetwork(
 
     @Override
     public void require(ImageReference image) {
-        new ClusterImages(machine, cluster, client).require(image);
+        new ClusterImages(context, cluster, client).require(image);
     }
 
     /** Always false: the operator reports an image that cannot be pulled, and rolls back. */
@@ -202,12 +203,12 @@ record ClusterNetwork(
                         .withName(podOf(masternode))
                         .inContainer(Names.CONTAINER);
         if (!follow) {
-            machine.terminal().out().print(log.getLog());
-            machine.terminal().out().flush();
+            context.terminal().out().print(log.getLog());
+            context.terminal().out().flush();
             return;
         }
-        try (LogWatch _ = log.watchLog(machine.terminal().out())) {
-            while (!machine.terminal().out().checkError()) {
+        try (LogWatch _ = log.watchLog(context.terminal().out())) {
+            while (!context.terminal().out().checkError()) {
                 Thread.sleep(OUTPUT_CHECK_INTERVAL);
             }
         }
@@ -215,7 +216,9 @@ record ClusterNetwork(
 
     private String podOf(String masternode) {
         List<String> known =
-                Masternodes.of(desired().getSpec()).stream().map(Masternodes.Wanted::name).toList();
+                Masternodes.of(desired().getSpec()).stream()
+                        .map(Masternodes.Desired::name)
+                        .toList();
         if (!known.contains(masternode)) {
             throw CommandException.notFound(
                     "network %s has no masternode \"%s\"; it has %s"
@@ -238,7 +241,7 @@ record ClusterNetwork(
     }
 
     @Override
-    public String takeDown(boolean data) {
-        return new Removal(client, namespace, desired(), machine.terminal()).remove(data);
+    public String shutDown(boolean data) {
+        return new NetworkDeletion(client, namespace, desired(), context.terminal()).remove(data);
     }
 }

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.Waiting;
+import io.timecoin.cli.Poller;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** Queries a cluster's operator Pods through the API server proxy. */
 public final class ClusterOperator {
-    private static final String PASSES = "time_operator_passes_seconds_count";
+    private static final String RECONCILE_COUNT_METRIC = "time_operator_passes_seconds_count";
 
     /** Time for a deleted replica to exit and for its replacement to be scheduled and started. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -26,10 +26,10 @@ public final class ClusterOperator {
     /**
      * The metrics and log of one operator replica.
      *
-     * @param meters the metrics in Prometheus text format
+     * @param metricsText the metrics in Prometheus text format
      * @param log the log since startup, one JSON object per line
      */
-    public record Replica(String meters, String log) {}
+    public record Replica(String metricsText, String log) {}
 
     ClusterOperator(KubernetesClient client) {
         this.client = client;
@@ -48,7 +48,9 @@ public final class ClusterOperator {
     private String leader() {
         return replicas().stream()
                 .filter(pod ->
-                        ask(pod, "/metrics").filter(text -> text.contains(PASSES)).isPresent())
+                        proxyGet(pod, "/metrics")
+                                .filter(text -> text.contains(RECONCILE_COUNT_METRIC))
+                                .isPresent())
                 .findFirst()
                 .orElseThrow(() -> CommandException.failed("no operator replica is the leader"));
     }
@@ -64,7 +66,7 @@ public final class ClusterOperator {
         before.stream()
                 .filter(pod -> !pod.equals(leader))
                 .forEach(pod -> pods().withName(pod).delete());
-        boolean ready = Waiting.until(LIMIT, () -> readySince(before).isPresent());
+        boolean ready = Poller.until(LIMIT, () -> readySince(before).isPresent());
         if (!ready) {
             throw CommandException.failed(
                     "no new replica of the operator is ready after " + LIMIT.toSeconds() + " s");
@@ -77,33 +79,39 @@ public final class ClusterOperator {
         return replicas().stream()
                 .filter(pod -> !before.contains(pod))
                 .filter(pod ->
-                        ask(pod, "/health/ready").filter(text -> text.contains("UP")).isPresent())
+                        proxyGet(pod, "/health/ready")
+                                .filter(text -> text.contains("UP"))
+                                .isPresent())
                 .findFirst();
     }
 
     private String metricsOf(String pod) {
-        return ask(pod, "/metrics")
+        return proxyGet(pod, "/metrics")
                 .orElseThrow(() -> CommandException.failed(pod + " does not serve its metrics"));
     }
 
     private List<String> replicas() {
-        return pods().withLabel(Labels.APPLICATION, Installation.NAME).list().getItems().stream()
+        return pods()
+                .withLabel(Labels.APPLICATION, OperatorInstaller.NAME)
+                .list()
+                .getItems()
+                .stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .map(pod -> pod.getMetadata().getName())
                 .toList();
     }
 
     private NonNamespaceOperation<Pod, PodList, PodResource> pods() {
-        return client.pods().inNamespace(Installation.NAMESPACE);
+        return client.pods().inNamespace(OperatorInstaller.NAMESPACE);
     }
 
     /** Returns empty if the Pod does not respond. */
-    private Optional<String> ask(String pod, String path) {
+    private Optional<String> proxyGet(String pod, String path) {
         try {
             return Optional.ofNullable(
                     client.raw(
                             "/api/v1/namespaces/%s/pods/%s:8080/proxy%s"
-                                    .formatted(Installation.NAMESPACE, pod, path)));
+                                    .formatted(OperatorInstaller.NAMESPACE, pod, path)));
         } catch (KubernetesClientException notYet) {
             return Optional.empty();
         }

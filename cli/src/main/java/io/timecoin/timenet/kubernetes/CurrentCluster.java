@@ -42,13 +42,14 @@ public record CurrentCluster(boolean installing, Optional<String> registry) impl
     }
 
     @Override
-    public boolean takesArchives() {
+    public boolean acceptsArchives() {
         return false;
     }
 
     @Override
     public void load(Path archive) {
-        throw new UnsupportedOperationException("the current cluster pulls its images from a registry");
+        throw new UnsupportedOperationException(
+                "the current cluster pulls its images from a registry");
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * @param name the kind cluster name
  * @param zones whether a new cluster has a control plane and three workers in separate zones, instead of one node
  */
-public record KindCluster(Machine machine, String name, boolean zones) implements Cluster {
+public record KindCluster(CliContext context, String name, boolean zones) implements Cluster {
     /** The name of the cluster that {@code --on kind} uses. */
     public static final String DEFAULT_NAME = "timenet";
 
@@ -61,8 +61,8 @@ public record KindCluster(Machine machine, String name, boolean zones) implement
                     kubeconfig().toString());
             return;
         }
-        machine.terminal()
-                .say(
+        context.terminal()
+                .printErr(
                         "creating kind cluster %s with %s"
                                 .formatted(
                                         name,
@@ -95,7 +95,7 @@ public record KindCluster(Machine machine, String name, boolean zones) implement
 
     /** A separate file leaves the user's kubeconfig untouched. */
     private Path kubeconfig() {
-        return machine.directories().clusters().resolve(name + ".kubeconfig");
+        return context.directories().clusters().resolve(name + ".kubeconfig");
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /** Loads kubeconfig files into client configurations. */
 final class Kubeconfigs {
     /** A short timeout reports an unreachable cluster quickly; commands that wait poll again themselves. */
-    private static final int ANSWER_MILLIS = 15_000;
+    private static final int TIMEOUT_MILLIS = 15_000;
 
     private static final int RETRIES = 2;
 
@@ -27,7 +27,7 @@ final class Kubeconfigs {
         if (!Files.isReadable(file)) {
             throw CommandException.notFound("there is no kubeconfig " + file);
         }
-        return impatient(Config.fromKubeconfig(file.toFile()), file);
+        return withShortTimeouts(Config.fromKubeconfig(file.toFile()), file);
     }
 
     /** Loads the current context of KUBECONFIG, or of the user's default kubeconfig. */
@@ -42,10 +42,10 @@ final class Kubeconfigs {
                                         "there is no kubeconfig (looked at KUBECONFIG and"
                                                 + " ~/.kube/config); set KUBECONFIG to that of your"
                                                 + " cluster, or use --on kind"));
-        return impatient(Config.autoConfigure(null), file);
+        return withShortTimeouts(Config.autoConfigure(null), file);
     }
 
-    private static Config impatient(Config config, Path file) {
+    private static Config withShortTimeouts(Config config, Path file) {
         if (config.getCurrentContext() == null) {
             throw CommandException.badInput(
                     "kubeconfig "
@@ -53,8 +53,8 @@ final class Kubeconfigs {
                             + " has no current context; choose one with kubectl config use-context");
         }
         return new ConfigBuilder(config)
-                .withConnectionTimeout(ANSWER_MILLIS)
-                .withRequestTimeout(ANSWER_MILLIS)
+                .withConnectionTimeout(TIMEOUT_MILLIS)
+                .withRequestTimeout(TIMEOUT_MILLIS)
                 .withRequestRetryBackoffLimit(RETRIES)
                 .build();
     }

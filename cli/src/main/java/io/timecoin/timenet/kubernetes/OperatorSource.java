@@ -30,7 +30,7 @@ record OperatorSource(String repository) {
      */
     static OperatorSource of(
             Cluster cluster, KubernetesClient client, Optional<Deployment> installed) {
-        if (cluster.takesArchives()) {
+        if (cluster.acceptsArchives()) {
             return new OperatorSource(PLAIN.name());
         }
         Optional<String> known =

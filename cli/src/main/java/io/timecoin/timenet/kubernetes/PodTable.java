@@ -27,7 +27,7 @@ record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
                 HEADER, Masternodes.of(network.getSpec()).stream().map(this::row).toList());
     }
 
-    private List<String> row(Masternodes.Wanted masternode) {
+    private List<String> row(Masternodes.Desired masternode) {
         Optional<MemberStatus> member =
                 status.members().stream()
                         .filter(seen -> seen.pod().equals(masternode.name()))
@@ -52,7 +52,7 @@ record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
 
     /** Returns the state to show for a running but unready container; the operator's status may lag the kubelet. */
     private static String whileUnready(Optional<MemberStatus> member) {
-        return MemberStates.words(
+        return MemberStates.describe(
                 member.map(MemberStatus::state)
                         .filter(state -> state != MemberState.READY)
                         .orElse(MemberState.NOT_READY));

@@ -2,12 +2,12 @@ package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** A single-node Kubernetes cluster on this machine, built from Go modules by the {@code e2e/cluster} scripts. */
-public record SourceCluster(Machine machine) implements Cluster {
+public record SourceCluster(CliContext context) implements Cluster {
     @Override
     public String description() {
         return "the cluster from source";
@@ -21,8 +21,8 @@ public record SourceCluster(Machine machine) implements Cluster {
     @Override
     public void start() {
         if (!isRunning()) {
-            machine.terminal()
-                    .say(
+            context.terminal()
+                    .printErr(
                             "starting Kubernetes from source (several minutes the first time, to"
                                     + " compile it)");
             script("up").run();
@@ -82,7 +82,7 @@ public record SourceCluster(Machine machine) implements Cluster {
 
     private ExternalProgram script(String name) {
         Path checkout =
-                machine.checkout()
+                context.checkout()
                         .orElseThrow(() ->
                                 CommandException.failed(
                                         "--on source builds Kubernetes from a checkout of the"

@@ -26,10 +26,10 @@ public record CoinSupply(GenesisFunds treasury, long value) {
     /** Outputs per transaction: 110 kB, a fifth of the RPC request limit. */
     private static final int BATCH = 2_000;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(60);
 
     /** Creates the coins and waits until all are final. */
-    public List<LoadCoin> make(int coins, int owners)
+    public List<LoadCoin> create(int coins, int owners)
             throws WalletException, RpcException, InterruptedException {
         SecureRandom random = new SecureRandom();
         List<OwnedKey> keys = Stream.generate(() -> newKey(random)).limit(owners).toList();
@@ -57,9 +57,11 @@ public record CoinSupply(GenesisFunds treasury, long value) {
         PendingSpend spend = treasury.prepare(receivers, value);
         try (FinalityWatch watch = FinalityWatch.of(treasury.node().node(), spend.txid())) {
             treasury.send(spend);
-            if (watch.await(PATIENCE).isEmpty()) {
+            if (watch.await(FINALITY_TIMEOUT).isEmpty()) {
                 throw CommandException.failed(
-                        "coins for the load were not final after " + PATIENCE.toSeconds() + " s");
+                        "coins for the load were not final after "
+                                + FINALITY_TIMEOUT.toSeconds()
+                                + " s");
             }
         }
         List<LoadCoin> coins = new ArrayList<>();

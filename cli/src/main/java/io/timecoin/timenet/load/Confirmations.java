@@ -18,7 +18,7 @@ public final class Confirmations {
     }
 
     /** Reads the blocks added since the last call. */
-    public void readOn(RpcClient node) throws RpcException, InterruptedException {
+    public void scanNewBlocks(RpcClient node) throws RpcException, InterruptedException {
         long head = node.call(Calls.blockCount());
         while (next <= head) {
             inBlocks.addAll(node.call(Calls.block(next)).txids());

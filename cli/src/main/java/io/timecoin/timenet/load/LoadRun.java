@@ -33,12 +33,12 @@ public final class LoadRun implements AutoCloseable {
     private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** The wait for a response before resending; resending earlier would only add to a busy node's load. */
-    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     /** A double spend with no final half after this long is frozen: the masternodes' approvals are split. */
     private static final long FROZEN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
     /** Each coin's initial value in units of 10^-8 TIME; the fees of a hundred spends leave most of it. */
@@ -70,7 +70,7 @@ public final class LoadRun implements AutoCloseable {
         this.terminal = terminal;
         for (int i = 0; i < nodes.size(); i++) {
             int index = i;
-            links.add(new NodeLink(nodes.get(i), txid -> landed(txid, index)));
+            links.add(new NodeLink(nodes.get(i), txid -> onFinalized(txid, index)));
         }
     }
 
@@ -82,7 +82,8 @@ public final class LoadRun implements AutoCloseable {
             for (NodeLink link : links) {
                 link.open();
             }
-            terminal.say("paying " + plan.rate() + " times per second for " + plan.seconds() + " s");
+            terminal.printErr(
+                    "paying " + plan.rate() + " times per second for " + plan.seconds() + " s");
             long start = System.nanoTime();
             submitAll(start);
             int missing = awaitAll(confirmations);
@@ -101,7 +102,7 @@ public final class LoadRun implements AutoCloseable {
         chainId = treasury.genesis().hash();
         network = treasury.genesis().type();
         blockInterval = Duration.ofSeconds(treasury.genesis().blockIntervalSeconds());
-        terminal.say(
+        terminal.printErr(
                 "creating %d coins for %d owners"
                         .formatted(plan.coins(blockInterval), plan.owners(blockInterval)));
         List<LoadCoin> coins = supply(treasury);
@@ -114,15 +115,16 @@ public final class LoadRun implements AutoCloseable {
             throws RpcException, WalletException, InterruptedException {
         try (Funds.Hold _ = funds.lock()) {
             return new CoinSupply(treasury, COIN)
-                    .make(plan.coins(blockInterval), plan.owners(blockInterval));
+                    .create(plan.coins(blockInterval), plan.owners(blockInterval));
         }
     }
 
     private void submitAll(long start) throws InterruptedException {
-        long nextLook = start + LOOK_NANOS;
+        long nextLook = start + POLL_NANOS;
         for (int i = 0; i < plan.spends(); i++) {
             if (stopRequested) {
-                terminal.say("stopped early, after %d of %d payments".formatted(i, plan.spends()));
+                terminal.printErr(
+                        "stopped early, after %d of %d payments".formatted(i, plan.spends()));
                 return;
             }
             long due = start + (long) ((double) i / plan.rate() * (double) NANOS_PER_SECOND);
@@ -130,7 +132,7 @@ public final class LoadRun implements AutoCloseable {
                 LockSupport.parkNanos(left);
             }
             if (System.nanoTime() - nextLook > 0) {
-                nextLook = System.nanoTime() + LOOK_NANOS;
+                nextLook = System.nanoTime() + POLL_NANOS;
                 resendOverdue();
             }
             LoadCoin coin = ready.poll(due + COIN_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -143,7 +145,7 @@ public final class LoadRun implements AutoCloseable {
     }
 
     private void submit(LoadCoin coin, int number) {
-        boolean rivalry = nodes.size() > 1 && isRivalry(number);
+        boolean rivalry = nodes.size() > 1 && isDoubleSpend(number);
         int node = connectedFrom(number);
         SentSpend sent = spend(coin, number, node);
         if (!rivalry) {
@@ -154,8 +156,8 @@ public final class LoadRun implements AutoCloseable {
         pairs++;
         int other = (node + 1) % nodes.size();
         SentSpend rival = spend(coin, number + 1, other);
-        spends.start(sent.withRival(rival.txid()));
-        spends.start(rival.withRival(sent.txid()));
+        spends.start(sent.withConflict(rival.txid()));
+        spends.start(rival.withConflict(sent.txid()));
         send(sent, links.get(node));
         send(rival, links.get(other));
     }
@@ -170,7 +172,7 @@ public final class LoadRun implements AutoCloseable {
     }
 
     /** Whether this payment is a double spend; these are spread evenly over the run. */
-    private boolean isRivalry(int number) {
+    private boolean isDoubleSpend(int number) {
         long before = (long) number * plan.doubleSpends() / 1_000;
         long after = (number + 1L) * plan.doubleSpends() / 1_000;
         return after > before;
@@ -193,13 +195,13 @@ public final class LoadRun implements AutoCloseable {
         }
         Optional<CompletableFuture<Hash>> answer = link.send(sent);
         if (answer.isPresent()) {
-            spends.waitFrom(sent.txid(), System.nanoTime() + ANSWER_NANOS);
-            var _ = answer.get().whenComplete((_, failure) -> answered(sent, link, failure));
+            spends.restartTimer(sent.txid(), System.nanoTime() + RESPONSE_TIMEOUT_NANOS);
+            var _ = answer.get().whenComplete((_, failure) -> onResponse(sent, link, failure));
         }
     }
 
-    private void answered(SentSpend sent, NodeLink link, @Nullable Throwable failure) {
-        spends.waitFrom(sent.txid(), System.nanoTime());
+    private void onResponse(SentSpend sent, NodeLink link, @Nullable Throwable failure) {
+        spends.restartTimer(sent.txid(), System.nanoTime());
         if (failure == null) {
             spends.accept(sent.txid());
             return;
@@ -211,21 +213,21 @@ public final class LoadRun implements AutoCloseable {
         counts.refused(refusal.reason());
         switch (refusal.reason()) {
             case RpcException.UNREACHABLE -> {
-                if (link.broken()) {
-                    terminal.say(String.valueOf(refusal.getMessage()));
+                if (link.markDisconnected()) {
+                    terminal.printErr(String.valueOf(refusal.getMessage()));
                 }
             }
-            case "INVALID", "CONFLICT" -> spends.giveUp(sent.txid());
+            case "INVALID", "CONFLICT" -> spends.discard(sent.txid());
             default -> {}
         }
     }
 
-    private void landed(Hash txid, int node) {
+    private void onFinalized(Hash txid, int node) {
         long now = System.nanoTime();
-        spends.land(txid, node)
+        spends.markFinal(txid, node)
                 .ifPresent(sent -> {
                     counts.finalAfter(now - sent.sentNanos(), now);
-                    ready.add(sent.made());
+                    ready.add(sent.output());
                 });
     }
 
@@ -236,18 +238,18 @@ public final class LoadRun implements AutoCloseable {
                 link.open();
             } catch (RpcException e) {
                 // The node is unreachable: use the others, and retry at the next poll.
-                link.broken();
+                link.markDisconnected();
             }
         }
         long now = System.nanoTime();
         int turn = 0;
         for (SentSpend sent : spends.overdue(now - RESEND_NANOS, now)) {
-            if (spends.isToldElsewhere(sent.txid())) {
-                landed(sent.txid(), sent.node());
+            if (spends.isFinalElsewhere(sent.txid())) {
+                onFinalized(sent.txid(), sent.node());
             } else {
                 NodeLink link = links.get(connectedFrom(sent.node() + ++turn));
                 send(sent, link);
-                link.askWhetherFinal(sent.txid());
+                link.pollFinality(sent.txid());
             }
         }
     }
@@ -261,24 +263,24 @@ public final class LoadRun implements AutoCloseable {
         long end = System.nanoTime() + plan.grace().plus(blockInterval).toNanos();
         int missing = Integer.MAX_VALUE;
         while ((!missing().isEmpty() || missing > 0) && System.nanoTime() - end < 0) {
-            Thread.sleep(TimeUnit.NANOSECONDS.toMillis(LOOK_NANOS));
+            Thread.sleep(TimeUnit.NANOSECONDS.toMillis(POLL_NANOS));
             resendOverdue();
-            missing = inNoBlock(confirmations);
+            missing = countUnconfirmed(confirmations);
         }
         for (SentSpend sent : missing()) {
-            terminal.say(
+            terminal.printErr(
                     "not final: %s, sent to node %d first".formatted(sent.txid(), sent.node()));
         }
         return missing;
     }
 
-    private int inNoBlock(Confirmations confirmations) throws InterruptedException {
+    private int countUnconfirmed(Confirmations confirmations) throws InterruptedException {
         for (Supplier<NodeAccess> node : nodes) {
             try (RpcClient client = new RpcClient(node.get())) {
-                confirmations.readOn(client);
-                return confirmations.missing(spends.landed());
+                confirmations.scanNewBlocks(client);
+                return confirmations.missing(spends.finalized());
             } catch (RpcException e) {
-                terminal.say(String.valueOf(e.getMessage()));
+                terminal.printErr(String.valueOf(e.getMessage()));
             }
         }
         return Integer.MAX_VALUE;
@@ -287,8 +289,8 @@ public final class LoadRun implements AutoCloseable {
     private LoadReport report(long start, int missing) {
         double seconds =
                 (double) Math.max(1, counts.lastFinalNanos() - start) / (double) NANOS_PER_SECOND;
-        SentSpends.Account account = spends.account();
-        int landed = account.landed();
+        SentSpends.Totals account = spends.totals();
+        int landed = account.finalized();
         return new LoadReport(
                 nodes.size(),
                 counts.submittedCount(),
@@ -307,7 +309,7 @@ public final class LoadRun implements AutoCloseable {
                 counts.percentile(90),
                 counts.percentile(99),
                 counts.percentile(100),
-                links.stream().mapToInt(NodeLink::lost).sum());
+                links.stream().mapToInt(NodeLink::lostConnections).sum());
     }
 
     @Override

@@ -18,7 +18,7 @@ final class NodeLink implements AutoCloseable {
     private final Supplier<NodeAccess> node;
     private final Consumer<Hash> finality;
     private Optional<RpcSocket> socket = Optional.empty();
-    private int lost;
+    private int lostConnections;
 
     /**
      * @param node supplies the node's address and cookie, which changes at every start
@@ -32,13 +32,13 @@ final class NodeLink implements AutoCloseable {
     /** Connects, unless it is connected. */
     synchronized void open() throws RpcException, InterruptedException {
         if (socket.isEmpty()) {
-            RpcSocket fresh = RpcSocket.open(node.get(), this::noticed);
+            RpcSocket fresh = RpcSocket.open(node.get(), this::onNotification);
             socket = Optional.of(fresh);
             fresh.call(Calls.subscribeToFinality(List.of()));
         }
     }
 
-    private void noticed(JsonNode notice) {
+    private void onNotification(JsonNode notice) {
         finality.accept(Hash.fromHex(notice.at("/event/txid").asText()));
     }
 
@@ -51,7 +51,7 @@ final class NodeLink implements AutoCloseable {
      * Reports the finality of a transaction whose notice was missed while the connection was down. A failure needs no
      * handling: the transaction stays overdue, and is sent and asked for again.
      */
-    void askWhetherFinal(Hash txid) {
+    void pollFinality(Hash txid) {
         socket().ifPresent(open -> {
             var _ =
                     open.send(Calls.transaction(txid))
@@ -72,16 +72,16 @@ final class NodeLink implements AutoCloseable {
     }
 
     /** Closes a failed connection, and returns whether it was still open. */
-    synchronized boolean broken() {
+    synchronized boolean markDisconnected() {
         boolean wasOpen = socket.isPresent();
         close();
-        lost += wasOpen ? 1 : 0;
+        lostConnections += wasOpen ? 1 : 0;
         return wasOpen;
     }
 
     /** Returns how often the connection was lost. */
-    synchronized int lost() {
-        return lost;
+    synchronized int lostConnections() {
+        return lostConnections;
     }
 
     @Override

@@ -12,21 +12,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks each payment of a load test from submission to finality. Thread-safe. */
 final class SentSpends {
-    private final Map<Hash, SentSpend> underWay = new LinkedHashMap<>();
+    private final Map<Hash, SentSpend> pending = new LinkedHashMap<>();
 
     /** Payments that a node accepted, or that are final. */
     private final Set<Hash> accepted = new HashSet<>();
 
-    private final Set<Hash> landed = new HashSet<>();
+    private final Set<Hash> finalized = new HashSet<>();
 
     /** Payments whose conflicting payment is final; these must never become final. */
     private final Set<Hash> beaten = new HashSet<>();
 
     /** Payments reported final only by nodes other than the one that received them. */
-    private final Set<Hash> toldElsewhere = new HashSet<>();
+    private final Set<Hash> finalElsewhere = new HashSet<>();
 
     /** The start of each pending payment's resend timer, which may be in the future. */
-    private final Map<Hash, Long> heard = new HashMap<>();
+    private final Map<Hash, Long> timerStarts = new HashMap<>();
 
     private int doubleSpent;
 
@@ -37,16 +37,16 @@ final class SentSpends {
      * @param frozen neither half of the double spend is final, so the coin is unspendable
      * @param lost not final, and not part of a double spend
      */
-    record Account(int accepted, int landed, int outdone, int frozen, int lost) {}
+    record Totals(int accepted, int finalized, int outdone, int frozen, int lost) {}
 
     synchronized void start(SentSpend sent) {
-        underWay.put(sent.txid(), sent);
+        pending.put(sent.txid(), sent);
     }
 
     /** Restarts a payment's resend timer at the given time. */
-    synchronized void waitFrom(Hash txid, long nanos) {
-        if (underWay.containsKey(txid)) {
-            heard.put(txid, nanos);
+    synchronized void restartTimer(Hash txid, long nanos) {
+        if (pending.containsKey(txid)) {
+            timerStarts.put(txid, nanos);
         }
     }
 
@@ -56,54 +56,55 @@ final class SentSpends {
     }
 
     /** Records a finality notification. Returns empty if the payment is not pending or awaits another node's. */
-    synchronized Optional<SentSpend> land(Hash txid, int node) {
+    synchronized Optional<SentSpend> markFinal(Hash txid, int node) {
         if (beaten.contains(txid)) {
             doubleSpent++;
         }
-        SentSpend sent = underWay.get(txid);
+        SentSpend sent = pending.get(txid);
         if (sent == null) {
             return Optional.empty();
         }
         if (sent.node() != node && !sent.isResent()) {
-            toldElsewhere.add(txid);
+            finalElsewhere.add(txid);
             return Optional.empty();
         }
-        underWay.remove(txid);
-        toldElsewhere.remove(txid);
-        landed.add(txid);
+        pending.remove(txid);
+        finalElsewhere.remove(txid);
+        finalized.add(txid);
         accepted.add(txid);
-        sent.rival().ifPresent(this::settleRival);
+        sent.conflict().ifPresent(this::rejectConflict);
         return Optional.of(sent);
     }
 
-    private void settleRival(Hash rival) {
-        underWay.remove(rival);
+    private void rejectConflict(Hash rival) {
+        pending.remove(rival);
         beaten.add(rival);
     }
 
     /** Whether another node reported it final; its own node's notification may have been lost in a disconnect. */
-    synchronized boolean isToldElsewhere(Hash txid) {
-        return toldElsewhere.contains(txid);
+    synchronized boolean isFinalElsewhere(Hash txid) {
+        return finalElsewhere.contains(txid);
     }
 
     /** Stops tracking a permanently rejected payment, unless another node has accepted it. */
-    synchronized void giveUp(Hash txid) {
+    synchronized void discard(Hash txid) {
         if (!accepted.contains(txid)) {
-            underWay.remove(txid);
+            pending.remove(txid);
         }
     }
 
     /** Returns the pending payments whose timers started before the given time, and marks them as resent. */
     synchronized List<SentSpend> overdue(long beforeNanos, long nowNanos) {
-        heard.keySet().retainAll(underWay.keySet());
+        timerStarts.keySet().retainAll(pending.keySet());
         List<SentSpend> overdue =
-                underWay.values().stream()
+                pending.values().stream()
                         .filter(sent ->
-                                heard.getOrDefault(sent.txid(), sent.triedNanos()) - beforeNanos
+                                timerStarts.getOrDefault(sent.txid(), sent.triedNanos())
+                                                - beforeNanos
                                         < 0)
-                        .map(sent -> sent.triedAgain(nowNanos))
+                        .map(sent -> sent.resentAt(nowNanos))
                         .toList();
-        overdue.forEach(sent -> underWay.put(sent.txid(), sent));
+        overdue.forEach(sent -> pending.put(sent.txid(), sent));
         return overdue;
     }
 
@@ -113,32 +114,32 @@ final class SentSpends {
      * @param frozenBefore double spends sent before this time count as frozen
      */
     synchronized List<SentSpend> missing(long frozenBefore) {
-        return underWay.values().stream()
-                .filter(sent -> sent.rival().isEmpty() || sent.sentNanos() - frozenBefore > 0)
+        return pending.values().stream()
+                .filter(sent -> sent.conflict().isEmpty() || sent.sentNanos() - frozenBefore > 0)
                 .toList();
     }
 
-    synchronized Account account() {
+    synchronized Totals totals() {
         int outdone = 0;
         int frozen = 0;
         for (Hash txid : accepted) {
-            if (beaten.contains(txid) && !landed.contains(txid)) {
+            if (beaten.contains(txid) && !finalized.contains(txid)) {
                 outdone++;
-            } else if (isRival(underWay.get(txid))) {
+            } else if (hasConflict(pending.get(txid))) {
                 frozen++;
             }
         }
-        int lost = accepted.size() - landed.size() - outdone - frozen;
-        return new Account(accepted.size(), landed.size(), outdone, frozen, lost);
+        int lost = accepted.size() - finalized.size() - outdone - frozen;
+        return new Totals(accepted.size(), finalized.size(), outdone, frozen, lost);
     }
 
-    private static boolean isRival(@Nullable SentSpend sent) {
-        return sent != null && sent.rival().isPresent();
+    private static boolean hasConflict(@Nullable SentSpend sent) {
+        return sent != null && sent.conflict().isPresent();
     }
 
     /** Returns the IDs of all final payments. */
-    synchronized Set<Hash> landed() {
-        return Set.copyOf(landed);
+    synchronized Set<Hash> finalized() {
+        return Set.copyOf(finalized);
     }
 
     synchronized int doubleSpent() {

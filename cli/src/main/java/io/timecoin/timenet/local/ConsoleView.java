@@ -2,21 +2,22 @@ package io.timecoin.timenet.local;
 
 import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Assignment;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.StateFiles;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.context.Assignment;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.PreviousImage;
-import io.timecoin.operator.rollout.pass.Promotions;
-import io.timecoin.timenet.place.Documents;
+import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.timenet.local.state.DesiredState;
+import io.timecoin.timenet.platform.ManifestLoader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -25,14 +26,14 @@ import java.util.TreeMap;
 
 /** Adapts a local network to the interface that the web console uses. */
 public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
-    public ConsoleView(Machine machine, NetworkFolder folder) {
-        this(new LocalNetwork(machine, folder));
+    public ConsoleView(CliContext context, NetworkFolder folder) {
+        this(new LocalNetwork(context, folder));
     }
 
     @Override
-    public TimeNetwork seen() {
+    public TimeNetwork resource() {
         TimeNetwork whole = network.desired();
-        whole.setStatus(network.seen());
+        whole.setStatus(network.effectiveStatus());
         return whole;
     }
 
@@ -56,25 +57,25 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
     @Override
     public void change(NetworkChange change) throws IOException, RefusedException {
         NetworkFolder folder = network.folder();
-        try (StateLock _ = folder.takeCommandLock()) {
-            network.abandoned()
+        try (StateLock _ = folder.acquireCommandLock()) {
+            network.unmanagedReason()
                     .ifPresent(why -> {
                         throw CommandException.notFound(why);
                     });
-            new DesiredState(network.machine(), folder).store(wanted(change));
+            new DesiredState(network.context(), folder).store(wanted(change));
         } catch (CommandException e) {
             throw new RefusedException(String.valueOf(e.getMessage()), e);
         }
     }
 
     private TimeNetwork wanted(NetworkChange change) {
-        Documents documents = new Documents();
+        ManifestLoader manifests = new ManifestLoader();
         TimeNetwork desired = network.desired();
         return switch (change) {
-            case PAUSE -> documents.withPaused(desired, true);
-            case GO_ON -> documents.withPaused(desired, false);
-            case PROMOTE -> documents.withAnnotation(desired, Promotions.ANNOTATION, promotion());
-            case ROLL_BACK -> documents.withImage(desired, previousImage(desired));
+            case PAUSE -> manifests.withPaused(desired, true);
+            case RESUME -> manifests.withPaused(desired, false);
+            case PROMOTE -> manifests.withAnnotation(desired, Promotions.ANNOTATION, promotion());
+            case ROLL_BACK -> manifests.withImage(desired, previousImage(desired));
         };
     }
 

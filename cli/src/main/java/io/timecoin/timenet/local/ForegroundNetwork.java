@@ -1,11 +1,17 @@
 package io.timecoin.timenet.local;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.PortBlock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.timenet.place.Documents;
+import io.timecoin.timenet.local.process.SupervisorProcess;
+import io.timecoin.timenet.local.state.DataDeletion;
+import io.timecoin.timenet.local.state.DesiredState;
+import io.timecoin.timenet.local.state.NetworkFiles;
+import io.timecoin.timenet.local.supervisor.LocalDriver;
+import io.timecoin.timenet.local.supervisor.Supervisor;
+import io.timecoin.timenet.platform.ManifestLoader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,15 +19,15 @@ import java.util.Optional;
 /** A local network that this process supervises itself, and that stops with it. */
 public final class ForegroundNetwork {
     private final LocalNetwork network;
-    private final LocalPlatform platform;
+    private final LocalDriver driver;
     private final Thread supervisor;
 
     private ForegroundNetwork(LocalNetwork network) {
         this.network = network;
-        this.platform = network.platform();
+        this.driver = network.platform();
         this.supervisor =
                 new Thread(
-                        new Supervisor(network.folder(), platform, network.machine().clock())::run,
+                        new Supervisor(network.folder(), driver, network.context().clock())::run,
                         "supervisor");
     }
 
@@ -32,25 +38,25 @@ public final class ForegroundNetwork {
      * @throws CommandException if the stored network cannot be changed to this one
      */
     public static ForegroundNetwork prepare(
-            Machine machine, TimeNetwork wanted, PortBlock ports, String source)
+            CliContext context, TimeNetwork wanted, PortBlock ports, String source)
             throws IOException {
-        List<String> beyond = LocalPlace.beyondLimits(wanted);
+        List<String> beyond = LocalPlatform.unsupportedSettings(wanted);
         if (!beyond.isEmpty()) {
             throw CommandException.refused(source, beyond);
         }
-        NetworkFolder folder = machine.networks().network(wanted.getMetadata().getName());
-        NetworkFiles files = new NetworkFiles(machine, folder);
+        NetworkFolder folder = context.networks().network(wanted.getMetadata().getName());
+        NetworkFiles files = new NetworkFiles(context, folder);
         Optional<TimeNetwork> stored = folder.desired();
         if (stored.isEmpty()) {
             files.create(wanted, ports);
         } else {
             if (!DesiredState.sameSpec(stored.get(), wanted)) {
-                new Documents().checkChange(stored.get(), wanted, source);
+                new ManifestLoader().checkChange(stored.get(), wanted, source);
             }
-            files.renew(wanted, Optional.of(ports.base()));
+            files.update(wanted, Optional.of(ports.base()));
         }
-        new DesiredState(machine, folder).store(wanted);
-        return new ForegroundNetwork(new LocalNetwork(machine, folder));
+        new DesiredState(context, folder).store(wanted);
+        return new ForegroundNetwork(new LocalNetwork(context, folder));
     }
 
     public LocalNetwork network() {
@@ -68,12 +74,12 @@ public final class ForegroundNetwork {
     public void stop() throws InterruptedException {
         supervisor.interrupt();
         supervisor.join();
-        platform.close();
-        network.end(network.folder().allNodes());
+        driver.close();
+        network.stopNodes(network.folder().allNodes());
     }
 
     /** Removes the chain and the keys of a network that has stopped. */
     public void delete() {
-        Deletion.delete(network.folder().path(), network.folder().allNodes());
+        DataDeletion.delete(network.folder().path(), network.folder().allNodes());
     }
 }

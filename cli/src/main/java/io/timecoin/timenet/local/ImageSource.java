@@ -1,13 +1,13 @@
 package io.timecoin.timenet.local;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.ProcessRecord;
-import io.timecoin.cli.machine.Processes;
-import io.timecoin.cli.machine.StateFiles;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.cli.context.ProcessRecord;
+import io.timecoin.cli.context.Processes;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.image.Build;
 import io.timecoin.timenet.image.Distribution;
@@ -16,13 +16,14 @@ import io.timecoin.timenet.image.ImageBuild;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.image.TrainedCaches;
 import io.timecoin.timenet.image.Training;
+import io.timecoin.timenet.local.process.RevisionTemplate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Finds local node images, and builds missing or outdated ones from the checkout. */
-public record ImageSource(Machine machine) {
+public record ImageSource(CliContext context) {
     /**
      * Returns an image, building it from the checkout if needed. Warns if its tag is misleading.
      *
@@ -37,7 +38,7 @@ public record ImageSource(Machine machine) {
                                 name,
                                 image.manifest().recordedBuild(),
                                 "timenet upgrade --image " + nameFor(build)))
-                .ifPresent(machine.terminal()::say);
+                .ifPresent(context.terminal()::printErr);
         return image;
     }
 
@@ -47,7 +48,7 @@ public record ImageSource(Machine machine) {
     }
 
     private Optional<Build> checkoutBuild() {
-        return machine.checkout().map(Distribution::ofCheckout).map(Distribution::build);
+        return context.checkout().map(Distribution::ofCheckout).map(Distribution::build);
     }
 
     private ImageReference nameFor(Build build) {
@@ -59,7 +60,7 @@ public record ImageSource(Machine machine) {
     }
 
     private Optional<Image> usable(ImageReference name, Optional<Build> checkout) {
-        return ImageStore.of(machine)
+        return ImageStore.of(context)
                 .find(name)
                 .filter(image ->
                         checkout.filter(build -> isReplaceable(image, name, build)).isEmpty());
@@ -68,7 +69,7 @@ public record ImageSource(Machine machine) {
     private boolean isReplaceable(Image image, ImageReference name, Build checkout) {
         return name.equals(checkout.image())
                 && !checkout.isIn(image.manifest().recordedBuild())
-                && machine.networks().all().stream().noneMatch(network -> hasRun(network, name))
+                && context.networks().all().stream().noneMatch(network -> hasRun(network, name))
                 && Processes.runningFrom(image.folder()).isEmpty();
     }
 
@@ -80,7 +81,7 @@ public record ImageSource(Machine machine) {
     }
 
     private Image provide(ImageReference name, Optional<Build> checkout) {
-        ImageStore store = ImageStore.of(machine);
+        ImageStore store = ImageStore.of(context);
         try (StateLock _ = store.lockMissing()) {
             return usable(name, checkout)
                     .or(() -> store.find(name).map(outdated -> rebuild(name, outdated)))
@@ -89,32 +90,35 @@ public record ImageSource(Machine machine) {
     }
 
     private Image rebuild(ImageReference name, Image outdated) {
-        machine.terminal()
-                .say("image " + name + " holds another build and no network uses it: replacing it");
+        context.terminal()
+                .printErr(
+                        "image "
+                                + name
+                                + " holds another build and no network uses it: replacing it");
         return build(name, ImageBuild.settingsOf(outdated.manifest()));
     }
 
     private Image buildMissing(ImageReference name) {
-        obstacle(name)
+        unavailability(name)
                 .ifPresent(why -> {
                     throw why;
                 });
-        machine.terminal().say("image " + name + " is not there yet");
+        context.terminal().printErr("image " + name + " is not there yet");
         return build(name, Map.of());
     }
 
     /** Returns the error if an image neither exists nor can be built. Builds nothing. */
-    Optional<CommandException> obstacle(ImageReference name) {
+    Optional<CommandException> unavailability(ImageReference name) {
         if (name.isDigest()) {
             return Optional.of(
                     CommandException.badInput(
                             "%s is named by a digest, which only a cluster can pull; on this machine use name:tag"
                                     .formatted(name)));
         }
-        boolean isThere = ImageStore.of(machine).find(name).isPresent();
+        boolean isThere = ImageStore.of(context).find(name).isPresent();
         return isThere
                         || (name.name().equals(Distribution.REPOSITORY)
-                                && machine.checkout().isPresent())
+                                && context.checkout().isPresent())
                 ? Optional.empty()
                 : Optional.of(
                         CommandException.notFound(
@@ -127,23 +131,24 @@ public record ImageSource(Machine machine) {
 
     /** Builds an image with these node settings baked in. */
     public Image build(ImageReference name, Map<String, String> settings) {
-        Path checkout = machine.requireCheckout();
-        machine.terminal().say("building image " + name + " from " + checkout);
+        Path checkout = context.requireCheckout();
+        context.terminal().printErr("building image " + name + " from " + checkout);
         Training training =
                 new TrainedCaches(
-                        ImageStore.of(machine).root().resolve(".caches"),
-                        new TrainingRun(machine.java(), machine.clock(), machine.terminal()::say));
+                        ImageStore.of(context).root().resolve(".caches"),
+                        new NodeTraining(
+                                context.java(), context.clock(), context.terminal()::printErr));
         return new ImageBuild(
-                        ImageStore.of(machine),
+                        ImageStore.of(context),
                         Distribution.ofCheckout(checkout),
                         training,
-                        machine.clock())
+                        context.clock())
                 .build(name, settings);
     }
 
     /** Lists the masternodes that are running an image, as {@code network/masternode}. */
     public List<String> usersOf(ImageReference image) {
-        return machine.networks().all().stream()
+        return context.networks().all().stream()
                 .flatMap(network ->
                         network.nodes().stream()
                                 .filter(node -> runs(network, node, image))

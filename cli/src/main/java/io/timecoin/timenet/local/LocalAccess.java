@@ -1,9 +1,9 @@
 package io.timecoin.timenet.local;
 
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.timenet.place.NetworkAccess;
+import io.timecoin.timenet.platform.NetworkAccess;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

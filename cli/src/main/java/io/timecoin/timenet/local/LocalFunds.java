@@ -2,11 +2,11 @@ package io.timecoin.timenet.local;
 
 import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.LocalNodes;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.StateFiles;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.LocalNodes;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.wallet.OwnedKey;
@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Provides the funding key and the running nodes of a local test network. */
-public record LocalFunds(Machine machine, NetworkFolder network) implements Funds {
+public record LocalFunds(CliContext context, NetworkFolder network) implements Funds {
     /** Returns the RPC addresses of the running nodes; fails if there is none. */
     public List<URI> nodes() {
-        List<URI> running = new LocalNodes(machine).running(network);
+        List<URI> running = new LocalNodes(context).running(network);
         if (running.isEmpty()) {
             throw CommandException.notFound(
                     "no masternode of " + network.name() + " runs; timenet up brings it up");
@@ -29,7 +29,7 @@ public record LocalFunds(Machine machine, NetworkFolder network) implements Fund
     /** The suppliers reread the cookie, which changes when a node restarts. */
     @Override
     public List<Supplier<NodeAccess>> access() {
-        LocalNodes local = new LocalNodes(machine);
+        LocalNodes local = new LocalNodes(context);
         return nodes().stream().<Supplier<NodeAccess>>map(uri -> () -> local.access(uri)).toList();
     }
 
@@ -52,7 +52,7 @@ public record LocalFunds(Machine machine, NetworkFolder network) implements Fund
 
     @Override
     public Hold lock() {
-        return StateLock.take(network.fundingLock(), LOCK_TIMEOUT)
+        return StateLock.acquire(network.fundingLock(), LOCK_TIMEOUT)
                 .<Hold>map(lock -> lock::close)
                 .orElseThrow(() -> Funds.lockTimedOut(network.name()));
     }

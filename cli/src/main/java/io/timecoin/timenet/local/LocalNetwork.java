@@ -1,17 +1,17 @@
 package io.timecoin.timenet.local;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Poller;
 import io.timecoin.cli.Table;
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.Assignment;
-import io.timecoin.cli.machine.LocalNodes;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.ProcessRecord;
-import io.timecoin.cli.machine.StateFiles;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.context.Assignment;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.LocalNodes;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.ProcessRecord;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
@@ -20,13 +20,22 @@ import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
 import io.timecoin.operator.rollout.network.Health;
-import io.timecoin.operator.rollout.pass.Hibernation;
+import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.load.Funds;
-import io.timecoin.timenet.place.Documents;
-import io.timecoin.timenet.place.NetworkAccess;
-import io.timecoin.timenet.place.PlacedNetwork;
-import io.timecoin.timenet.place.RunningNodes;
+import io.timecoin.timenet.local.process.LogFile;
+import io.timecoin.timenet.local.process.NodeFailure;
+import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.local.process.SupervisorProcess;
+import io.timecoin.timenet.local.state.DataDeletion;
+import io.timecoin.timenet.local.state.DesiredState;
+import io.timecoin.timenet.local.state.JoinedGenesis;
+import io.timecoin.timenet.local.state.KeyBackup;
+import io.timecoin.timenet.local.supervisor.LocalDriver;
+import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.NetworkAccess;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.RunningNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +47,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** The client of a local network, backed by its state folder and its processes. */
-public record LocalNetwork(Machine machine, NetworkFolder folder) implements PlacedNetwork {
+public record LocalNetwork(CliContext context, NetworkFolder folder) implements NetworkClient {
     /** A masternode responds within seconds of starting, even on a busy machine. */
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
@@ -64,8 +73,8 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
     }
 
     @Override
-    public boolean lookedAtSince(Instant time) {
-        return StateFiles.readText(folder.lastLook())
+    public boolean isObservedSince(Instant time) {
+        return StateFiles.readText(folder.lastReconcile())
                 .map(Instant::parse)
                 .filter(look -> look.isAfter(time))
                 .isPresent();
@@ -79,7 +88,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
     }
 
     @Override
-    public Optional<String> abandoned() {
+    public Optional<String> unmanagedReason() {
         if (isSupervised()) {
             return Optional.empty();
         }
@@ -106,7 +115,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
     }
 
     @Override
-    public boolean whole() {
+    public boolean hasNoStoppedNodes() {
         return folder.nodes().stream().noneMatch(NodeFolder::stopped);
     }
 
@@ -114,29 +123,29 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
     @Override
     public Table table() {
         PortBlock ports = ports();
-        try (LocalPlatform platform = platform()) {
+        try (LocalDriver driver = platform()) {
             return new MasternodeTable(
-                            platform.observe(desired()),
+                            driver.observe(desired()),
                             isSupervised(),
                             node -> "http://127.0.0.1:" + ports.rpc(slot(node)))
                     .table();
         }
     }
 
-    LocalPlatform platform() {
-        NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(machine), machine.java());
-        return new LocalPlatform(folder, processes, ports(), machine.clock());
+    LocalDriver platform() {
+        NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(context), context.java());
+        return new LocalDriver(folder, processes, ports(), context.clock());
     }
 
     @Override
     public ChangePlan forecast(TimeNetwork wanted) {
         boolean resumes = started() == 0 && !isSupervised() && status().stable() != null;
-        try (LocalPlatform platform = platform()) {
+        try (LocalDriver driver = platform()) {
             return Forecast.of(
                     JoinedGenesis.resolve(folder, wanted),
-                    platform.observe(wanted),
+                    driver.observe(wanted),
                     status(),
-                    machine.clock().instant(),
+                    context.clock().instant(),
                     resumes);
         }
     }
@@ -168,29 +177,29 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
 
     @Override
     public void require(ImageReference image) {
-        new ImageSource(machine).require(image);
+        new ImageSource(context).require(image);
     }
 
     @Override
     public boolean lacks(ImageReference image) {
-        return ImageStore.of(machine).find(image).isEmpty();
+        return ImageStore.of(context).find(image).isEmpty();
     }
 
     @Override
     public void change(TimeNetwork wanted) throws IOException {
-        try (StateLock _ = folder.takeCommandLock()) {
+        try (StateLock _ = folder.acquireCommandLock()) {
             if (!isSupervised()) {
                 throw CommandException.notFound(
                         "network " + name() + " is down; timenet up brings it up");
             }
-            new SupervisorProcess(folder).ensure(machine);
-            new DesiredState(machine, folder).store(wanted);
+            new SupervisorProcess(folder).ensure(context);
+            new DesiredState(context, folder).store(wanted);
         }
     }
 
     @Override
     public void annotate(String key, String value) throws IOException {
-        change(new Documents().withAnnotation(desired(), key, value));
+        change(new ManifestLoader().withAnnotation(desired(), key, value));
     }
 
     @Override
@@ -200,7 +209,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
         if (!Files.exists(log)) {
             throw CommandException.notFound(masternode + " has no log yet: it was never started");
         }
-        new LogFile(log, machine.terminal().out()).show(follow);
+        new LogFile(log, context.terminal().out()).show(follow);
     }
 
     /** Returns the folder of the named masternode, which must exist. */
@@ -232,7 +241,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
                     "network %s is down; timenet up%s brings it up, %s included"
                             .formatted(name(), arguments(), masternode));
         }
-        if (Hibernation.isAsleep(status(), masternode)) {
+        if (Hibernation.isHibernated(status(), masternode)) {
             throw CommandException.failed(
                     "%s is hibernated: remove it from spec.hibernate, or set spec.hibernated to false, then run timenet up FILE%s"
                             .formatted(masternode, arguments()));
@@ -244,11 +253,11 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
         }
         Optional<String> before = node.process().map(ProcessRecord::instance);
         node.setStopped(false);
-        try (NodeClient client = new NodeClient(machine.clock())) {
+        try (NodeClient client = new NodeClient(context.clock())) {
             BooleanSupplier answers =
-                    () -> client.ask(ports().rpcUri(slot), "").health() instanceof Health.Answered;
-            Waiting.until(START_LIMIT, () -> hasEnded(node, before) || answers.getAsBoolean());
-            if (hasEnded(node, before)) {
+                    () -> client.poll(ports().rpcUri(slot), "").health() instanceof Health.Answered;
+            Poller.until(START_LIMIT, () -> hasExited(node, before) || answers.getAsBoolean());
+            if (hasExited(node, before)) {
                 throw CommandException.failed(
                         "%s exited again: %s; it is restarted until you run timenet stop %s"
                                 .formatted(masternode, NodeFailure.of(node.log()), masternode));
@@ -258,7 +267,7 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
     }
 
     /** Whether the process started after {@code before} has exited. */
-    private static boolean hasEnded(NodeFolder node, Optional<String> before) {
+    private static boolean hasExited(NodeFolder node, Optional<String> before) {
         return node.process()
                 .filter(process -> !Optional.of(process.instance()).equals(before))
                 .filter(process -> process.crashes() > 0 || node.running().isEmpty())
@@ -273,30 +282,30 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
 
     @Override
     public RunningNodes nodes() {
-        LocalNodes nodes = new LocalNodes(machine);
+        LocalNodes nodes = new LocalNodes(context);
         return () -> nodes.running(folder).stream().map(nodes::access).toList();
     }
 
     @Override
     public Funds funds() {
-        return new LocalFunds(machine, folder);
+        return new LocalFunds(context, folder);
     }
 
     @Override
-    public String takeDown(boolean data) {
+    public String shutDown(boolean data) {
         Optional<Path> keys = Optional.empty();
-        try (StateLock _ = folder.takeCommandLock();
+        try (StateLock _ = folder.acquireCommandLock();
                 StateLock _ = new SupervisorProcess(folder).replace()) {
-            end(folder.allNodes());
+            stopNodes(folder.allNodes());
             if (data) {
-                keys = isShared() ? KeptKeys.save(machine, folder) : keys;
-                Deletion.delete(folder.path(), folder.allNodes());
+                keys = isShared() ? KeyBackup.save(context, folder) : keys;
+                DataDeletion.delete(folder.path(), folder.allNodes());
             }
         }
         keys.map(
                         "keys that may own coins are kept in %s; time-cli wallet import FILE adds one to a wallet"
                                 ::formatted)
-                .ifPresent(machine.terminal()::say);
+                .ifPresent(context.terminal()::printErr);
         return data
                 ? name() + " is down and removed"
                 : name() + " is down; timenet up brings it up again";
@@ -308,14 +317,14 @@ public record LocalNetwork(Machine machine, NetworkFolder folder) implements Pla
     }
 
     /** Signals all nodes before waiting for any, so that they stop in parallel. */
-    void end(List<NodeFolder> nodes) {
-        Instant now = machine.clock().instant();
+    void stopNodes(List<NodeFolder> nodes) {
+        Instant now = context.clock().instant();
         nodes.stream()
                 .filter(node -> node.running().isEmpty())
-                .forEach(node -> NodeProcesses.takeUp(node, 0));
+                .forEach(node -> NodeProcesses.adopt(node, 0));
         nodes.forEach(node -> NodeProcesses.terminateNow(node, now));
         for (NodeFolder node : nodes) {
-            if (!NodeProcesses.end(node, now)) {
+            if (!NodeProcesses.stopAndWait(node, now)) {
                 throw CommandException.failed(
                         node.name() + " is still running after SIGKILL; nothing was removed");
             }

@@ -1,259 +1,227 @@
 package io.timecoin.timenet.local;
 
-import io.timecoin.cli.machine.Assignment;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.ProcessRecord;
-import io.timecoin.cli.machine.StateFiles;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.PortClaim;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
+import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.spec.Tier;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.node.crypto.NodeId;
-import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.operator.platform.Masternodes;
-import io.timecoin.operator.platform.NodeClient;
-import io.timecoin.operator.rollout.network.ContainerState;
-import io.timecoin.operator.rollout.network.Enrolment;
-import io.timecoin.operator.rollout.network.Health;
-import io.timecoin.operator.rollout.network.Instance;
-import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Observed;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.pass.Hibernation;
+import io.timecoin.timenet.local.process.ProcessStep;
+import io.timecoin.timenet.local.process.SupervisorProcess;
+import io.timecoin.timenet.local.state.DesiredState;
+import io.timecoin.timenet.local.state.NetworkFiles;
+import io.timecoin.timenet.platform.ImageOverride;
+import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.platform.ProposedChange;
 import java.io.IOException;
-import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /**
- * Observes local processes for the rollout logic and performs its actions. It makes no decisions.
+ * The platform that runs each masternode as a process on this machine.
  *
- * <p>An action is persisted as an assignment; {@link NodeProcesses#converge} then drives the process to it, over
- * several reconciles if necessary.
+ * @param portBase the first port of a new network, if the user chose one
+ * @param advertised this machine's public host name or address, if the user gave one
  */
-public final class LocalPlatform implements AutoCloseable {
-    /** Consecutive crashes after which a process is reported as crash-looping. */
-    private static final int CRASH_LOOP_AFTER = 3;
-
-    /** The nodes share this machine's cores: if all were polled at once, the last would time out. */
-    private static final int POLLS_AT_ONCE = 12;
-
-    private final NetworkFolder network;
-    private final NodeProcesses processes;
-    private final NodeClient client;
-    private final PortBlock ports;
-    private final LocalRegistrar registrar;
-    private final Clock clock;
-    private final ExecutorService polls =
-            Executors.newFixedThreadPool(POLLS_AT_ONCE, Thread.ofVirtual().factory());
-
-    public LocalPlatform(
-            NetworkFolder network, NodeProcesses processes, PortBlock ports, Clock clock) {
-        this.network = network;
-        this.processes = processes;
-        this.client = new NodeClient(clock);
-        this.ports = ports;
-        this.registrar = new LocalRegistrar(network, ports, client, clock);
-        this.clock = clock;
-    }
-
-    public PortBlock ports() {
-        return ports;
-    }
-
-    /** Polls in parallel all masternodes that are in the spec or have not been removed yet. */
-    public Observed observe(TimeNetwork desired) {
-        if (desired.getSpec().chain().join() != null) {
-            JoinedGenesis.keep(network, desired.getSpec().chain().join());
-        }
-        List<NodeSlot> nodeSlots = NodeSlot.of(desired.getSpec(), network.nodes());
-        List<CompletableFuture<Masternode>> looks =
-                nodeSlots.stream()
-                        .map(nodeSlot -> CompletableFuture.supplyAsync(() -> look(nodeSlot), polls))
-                        .toList();
-        List<Masternode> masternodes = looks.stream().map(CompletableFuture::join).toList();
-        Enrolment enrolment = new Enrolment(nodeIds(nodeSlots), registrar.obstacles());
-        return new Observed(masternodes, enrolment, clock.instant());
-    }
-
-    private Map<String, String> nodeIds(List<NodeSlot> nodeSlots) {
-        Map<String, String> ids = new TreeMap<>();
-        for (NodeSlot nodeSlot : nodeSlots) {
-            network.node(nodeSlot.name())
-                    .publicKey()
-                    .map(PublicKey::fromHex)
-                    .ifPresent(key -> ids.put(nodeSlot.name(), NodeId.of(key).toHex()));
-        }
-        return ids;
-    }
-
-    private Masternode look(NodeSlot nodeSlot) {
-        NodeFolder node = network.node(nodeSlot.name());
-        ProcessStep.Facts facts = processes.facts(node);
-        Optional<Instance> instance = facts.process().map(LocalPlatform::instance);
-        NodeClient.Answer answer =
-                facts.alive()
-                        ? ask(node, instance)
-                        : new NodeClient.Answer(new Health.NotRunning(), false);
-        return new Masternode(
-                nodeSlot.name(),
-                nodeSlot.pool(),
-                nodeSlot.tier(),
-                facts.wanted(),
-                instance.filter(_ -> facts.alive() || !facts.stopped()),
-                container(node, facts),
-                answer.ready(),
-                Optional.empty(),
-                answer.health());
-    }
-
-    private NodeClient.Answer ask(NodeFolder node, Optional<Instance> instance) {
-        int slot = node.assignment().map(Assignment::slot).orElse(0);
-        return client.ask(ports.rpcUri(slot), instance.map(Instance::id).orElse(""));
-    }
-
-    private static Instance instance(ProcessRecord process) {
-        return new Instance(
-                process.instance(), process.revision(), process.startedAt(), process.crashes());
-    }
-
-    private static ContainerState container(NodeFolder node, ProcessStep.Facts facts) {
-        if (facts.alive()) {
-            return new ContainerState.Running();
-        }
-        if (facts.stopped()) {
-            return new ContainerState.Stopped(node.asleep() ? "hibernated" : "stopped by timenet stop");
-        }
-        if (facts.wanted().isEmpty()) {
-            return new ContainerState.Stopped("never started");
-        }
-        int crashes = facts.process().map(ProcessRecord::crashes).orElse(0);
-        boolean endedByItself =
-                facts.process().filter(last -> last.stopRequested().isEmpty()).isPresent();
-        return new ContainerState.Waiting(
-                (crashes >= CRASH_LOOP_AFTER ? ContainerState.CRASH_LOOP : "Starting")
-                        + (endedByItself
-                                ? ": last exit: " + NodeFailure.of(node.log())
-                                : ""));
-    }
-
-    /** Performs a rollout action. Idempotent. */
-    public void act(Action action) {
-        NodeFolder node = network.node(action.masternode());
-        switch (action) {
-            case Action.Assign(_, String revision, boolean atOnce) -> {
-                if (atOnce) {
-                    NodeProcesses.endWait(node);
-                }
-                assign(node, revision);
-            }
-            case Action.DeleteStuck stuck -> deleteStuck(node, stuck.instance());
-            case Action.End _ -> NodeProcesses.endWait(node);
-            case Action.FinalizeUpgrade _ ->
-                    node.assignment()
-                            .ifPresent(known ->
-                                    client.finalizeUpgrade(
-                                            ports.rpcUri(known.slot()), Optional.empty()));
-            case Action.Register _ -> wanted(node).ifPresent(registrar::register);
-            case Action.Deregister _ -> registrar.deregister(node.name());
-            case Action.Remove _ -> remove(node);
-        }
-    }
-
-    /** Stops the masternodes that the status lists as hibernated, and lets the others run. */
-    public void keepAsleep(TimeNetworkStatus decided) {
-        network.nodes().forEach(node -> node.setAsleep(Hibernation.isAsleep(decided, node.name())));
-    }
-
-    private void assign(NodeFolder node, String revision) {
-        Assignment known =
-                node.assignment()
-                        .orElseThrow(() ->
-                                new IllegalStateException(node.name() + " was never prepared"));
-        node.assign(known.withRevision(revision));
-        node.setStopped(false);
-    }
-
-    /** Rereads the spec for this masternode, because a command may have changed it since the last poll. */
-    private Optional<Masternodes.Wanted> wanted(NodeFolder node) {
-        return network.desired().stream()
-                .flatMap(desired -> Masternodes.of(desired.getSpec()).stream())
-                .filter(one -> one.name().equals(node.name()))
-                .findFirst();
-    }
-
-    /** Clears the revision to stop the process, then frees its slot. The command lock keeps the spec stable. */
-    private void remove(NodeFolder node) {
-        Optional<StateLock> commands = StateLock.tryTake(network.commandLock());
-        if (commands.isEmpty()) {
-            return;
-        }
-        try (StateLock _ = commands.get()) {
-            if (wanted(node).isPresent()) {
-                return;
-            }
-            if (processes.facts(node).alive()) {
-                assign(node, "");
-            } else {
-                new Preparation(network, ports).retire(network.desired().orElseThrow(), node);
-            }
-        }
-    }
-
-    private void deleteStuck(NodeFolder node, String instance) {
-        node.process()
-                .filter(process -> process.instance().equals(instance))
-                .filter(process -> process.stopRequested().isEmpty())
-                .ifPresent(_ -> NodeProcesses.terminate(node, clock.instant()));
-    }
-
-    /**
-     * Moves each process one step towards its assignment.
-     *
-     * @return an error message for each failure
-     */
-    public List<String> converge() {
-        return network.nodes().stream().flatMap(node -> converge(node).stream()).toList();
-    }
-
-    private Optional<String> converge(NodeFolder node) {
-        try {
-            processes.converge(node, clock.instant());
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(node.name() + " cannot be started: " + e.getMessage());
-        }
-    }
-
-    /** Stores the template of the spec's revision before any masternode is assigned to it. */
-    public void keepRevision(TimeNetwork desired) {
-        RevisionTemplate template = RevisionTemplate.of(desired.getSpec());
-        if (StateFiles.readText(network.revision(template.id())).isEmpty()) {
-            StateFiles.write(network.revision(template.id()), template);
-        }
-    }
-
-    /** Endorses the network's own masternodes and those of {@code spec.endorse}. */
-    public void keepEndorsed(TimeNetwork desired, Observed observed) {
-        List<String> own =
-                observed.masternodes().stream()
-                        .filter(masternode -> masternode.tier() != Tier.NONE)
-                        .flatMap(masternode -> observed.enrolment().nodeId(masternode).stream())
-                        .toList();
-        NodeFiles.writeEndorsed(network, EndorsementList.render(own, desired.getSpec().endorse()));
+public record LocalPlatform(
+        CliContext context, Optional<Integer> portBase, Optional<String> advertised)
+        implements Platform {
+    @Override
+    public String description() {
+        return "this machine";
     }
 
     @Override
-    public void close() {
-        polls.close();
-        client.close();
+    public List<NetworkClient> networks() {
+        return context.networks().all().stream()
+                .<NetworkClient>map(folder -> new LocalNetwork(context, folder))
+                .toList();
     }
+
+    @Override
+    public NetworkClient createOrUpdate(TimeNetwork file, String source) throws IOException {
+        NetworkFolder folder = context.networks().network(file.getMetadata().getName());
+        TimeNetwork applied = preserveRecovery(folder, file);
+        List<String> beyond = unsupportedSettings(applied);
+        if (!beyond.isEmpty()) {
+            throw CommandException.refused(source, beyond);
+        }
+        boolean changed;
+        boolean wasUp;
+        try (StateLock _ = folder.acquireCommandLock()) {
+            wasUp = new SupervisorProcess(folder).running().isPresent();
+            changed =
+                    (folder.desired().isEmpty() && portBase.isEmpty())
+                            ? startOnFreePorts(folder, applied, source)
+                            : start(folder, applied, source, portBase);
+        }
+        if (wasUp && !changed) {
+            context.terminal()
+                    .printErr("network " + folder.name() + " already matches the manifest");
+        }
+        return new LocalNetwork(context, folder);
+    }
+
+    /** Holds the port claim until the supervisor binds the console port, which then reserves the block. */
+    private boolean startOnFreePorts(NetworkFolder folder, TimeNetwork applied, String source)
+            throws IOException {
+        try (PortClaim ports = new NetworkFiles(context, folder).claimPorts(applied)) {
+            boolean changed = start(folder, applied, source, Optional.of(ports.block().base()));
+            Poller.until(ProcessStep.GRACE, () -> ServedConsole.address(folder).isPresent());
+            return changed;
+        }
+    }
+
+    private boolean start(
+            NetworkFolder folder, TimeNetwork applied, String source, Optional<Integer> base)
+            throws IOException {
+        boolean changed = prepare(folder, applied, source, base);
+        new SupervisorProcess(folder).ensure(context);
+        return changed;
+    }
+
+    @Override
+    public Optional<NetworkClient> resume(Optional<String> name) throws IOException {
+        Optional<NetworkClient> known = find(name);
+        if (known.isPresent()) {
+            NetworkFolder folder = context.networks().network(known.get().name());
+            try (StateLock _ = folder.acquireCommandLock()) {
+                TimeNetwork wanted = known.get().desired();
+                String image = ImageOverride.current(wanted, folder.status());
+                new ImageSource(context).require(ImageReference.parse(image));
+                advertise(folder);
+                new NetworkFiles(context, folder).update(wanted, portBase);
+                new SupervisorProcess(folder).ensure(context);
+            }
+        }
+        return known;
+    }
+
+    @Override
+    public ProposedChange propose(TimeNetwork file, String source) {
+        NetworkFolder folder = context.networks().network(file.getMetadata().getName());
+        TimeNetwork applied = preserveRecovery(folder, file);
+        ManifestLoader manifests = new ManifestLoader();
+        Optional<TimeNetwork> old = folder.desired();
+        List<String> reasons = new ArrayList<>(unsupportedSettings(applied));
+        old.ifPresent(known -> reasons.addAll(manifests.problemsOfChange(known, applied)));
+        TimeNetwork wanted =
+                old.filter(_ -> reasons.isEmpty())
+                        .map(known -> preserveCommandChanges(manifests, folder, applied, known))
+                        .orElse(applied);
+        Optional<CommandException> noImage =
+                new ImageSource(context)
+                        .unavailability(ImageReference.parse(wanted.getSpec().image()));
+        if (!reasons.isEmpty()) {
+            noImage.ifPresent(why -> reasons.addAll(why.reasons()));
+            throw CommandException.refused(source, reasons);
+        }
+        if (noImage.isPresent()) {
+            throw noImage.get();
+        }
+        return ProposedChange.of(old, wanted, new LocalNetwork(context, folder).forecast(wanted));
+    }
+
+    /** Lists the settings that the CRD allows but the local platform does not support. */
+    static List<String> unsupportedSettings(TimeNetwork network) {
+        List<String> reasons = new ArrayList<>();
+        int masternodes = Masternodes.of(network.getSpec()).size();
+        if (masternodes > PortBlock.MAX_MASTERNODES) {
+            reasons.add(
+                    "spec.masternodes: "
+                            + masternodes
+                            + " masternodes; one machine runs "
+                            + PortBlock.MAX_MASTERNODES
+                            + " at most; use Kubernetes for more");
+        }
+        for (MasternodePool pool : network.getSpec().masternodes()) {
+            if (pool.keySecretRef() != null) {
+                reasons.add(
+                        "spec.masternodes: pool "
+                                + pool.name()
+                                + " takes its keys from a Secret; there are none on this machine,"
+                                + " leave keySecretRef out");
+            }
+        }
+        return reasons;
+    }
+
+    /** Validates, creates what is missing, and stores the spec last: the network is unchanged until then. */
+    private boolean prepare(
+            NetworkFolder folder, TimeNetwork applied, String source, Optional<Integer> base)
+            throws IOException {
+        Optional<TimeNetwork> old = folder.desired();
+        TimeNetwork wanted = applied;
+        if (old.isPresent()) {
+            ManifestLoader manifests = new ManifestLoader();
+            manifests.checkChange(old.get(), applied, source);
+            wanted = preserveCommandChanges(manifests, folder, applied, old.get());
+        }
+        new ImageSource(context).require(ImageReference.parse(wanted.getSpec().image()));
+        advertise(folder);
+        NetworkFiles creation = new NetworkFiles(context, folder);
+        if (old.isPresent()) {
+            creation.update(wanted, base);
+        } else {
+            boolean joins = wanted.getSpec().chain().join() != null;
+            context.terminal()
+                    .printErr(
+                            "network %s is new: creating %s"
+                                    .formatted(folder.name(), joins ? "keys" : "keys and genesis"));
+            creation.create(wanted, new PortBlock(base.orElseThrow()));
+        }
+        boolean changed = new DesiredState(context, folder).store(wanted);
+        folder.setApplied(applied);
+        return changed;
+    }
+
+    private static TimeNetwork preserveRecovery(NetworkFolder folder, TimeNetwork file) {
+        return folder.desired()
+                .map(running -> ManifestLoader.preserveRecovery(running, file))
+                .orElse(file);
+    }
+
+    private void advertise(NetworkFolder folder) {
+        advertised.ifPresent(host -> StateFiles.writeText(folder.advertised(), host));
+    }
+
+    /** Keeps fields that commands have set unless the manifest changes them, like server-side apply. */
+    private TimeNetwork preserveCommandChanges(
+            ManifestLoader manifests,
+            NetworkFolder folder,
+            TimeNetwork applied,
+            TimeNetwork known) {
+        boolean fileEndorses =
+                Stream.concat(Stream.of(applied), folder.applied().stream())
+                        .anyMatch(file -> !file.getSpec().endorse().isEmpty());
+        TimeNetwork wanted = preserveUpgrade(manifests, folder, applied, known);
+        return fileEndorses || known.getSpec().endorse().isEmpty()
+                ? wanted
+                : manifests.withEndorsed(wanted, known.getSpec().endorse());
+    }
+
+    private TimeNetwork preserveUpgrade(
+            ManifestLoader manifests,
+            NetworkFolder folder,
+            TimeNetwork applied,
+            TimeNetwork known) {
+        Optional<String> before = folder.applied().map(network -> network.getSpec().image());
+        Optional<String> kept = ImageOverride.of(before, known, folder.status(), applied);
+        kept.ifPresent(
+                image -> context.terminal().printErr(ImageOverride.notice(folder.name(), image)));
+        return kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+    }
+
+    @Override
+    public void close() {}
 }

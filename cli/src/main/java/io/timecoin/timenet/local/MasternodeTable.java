@@ -6,7 +6,7 @@ import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Observed;
+import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.status.MemberStates;
 import io.timecoin.timenet.output.ResourceText;
 import java.util.List;
@@ -18,7 +18,8 @@ import java.util.function.Function;
  *
  * @param supervised whether a supervisor will restart masternodes that are down
  */
-record MasternodeTable(Observed observed, boolean supervised, Function<String, String> rpcAddress) {
+record MasternodeTable(
+        Observation observed, boolean supervised, Function<String, String> rpcAddress) {
     private static final List<String> HEADER =
             List.of("NODE", "TIER", "VERSION", "PID", "STATE", "HEIGHT", "HEAD", "PEERS", "RPC");
 
@@ -54,11 +55,11 @@ record MasternodeTable(Observed observed, boolean supervised, Function<String, S
             case ContainerState.Running _ when node.ready() -> "ready";
             case ContainerState.Running _ ->
                     MemberStates.of(Network.of(observed, observed.at()), node)
-                            .map(MemberStates::words)
+                            .map(MemberStates::describe)
                             .orElse("starting");
             case ContainerState.Waiting waiting -> supervised ? waiting.name() : "down";
             case ContainerState.Stopped stopped -> stopped.reason();
-            case ContainerState.Refused refused -> refused.words();
+            case ContainerState.Refused refused -> refused.message();
         };
     }
 }

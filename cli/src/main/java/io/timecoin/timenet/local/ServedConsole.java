@@ -1,9 +1,10 @@
 package io.timecoin.timenet.local;
 
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.console.Console;
+import io.timecoin.timenet.local.process.SupervisorProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
@@ -28,11 +29,11 @@ public final class ServedConsole implements AutoCloseable {
     record ConsoleRecord(int port, String key) {}
 
     /** Starts the console on the network's port, or any free one if that is taken. Failure is only logged. */
-    public static ServedConsole start(Machine machine, NetworkFolder network) {
-        ConsoleView view = new ConsoleView(machine, network);
+    public static ServedConsole start(CliContext context, NetworkFolder network) {
+        ConsoleView view = new ConsoleView(context, network);
         String key = record(network).map(ConsoleRecord::key).orElseGet(Console::newKey);
         try {
-            Console console = start(view, key, machine);
+            Console console = start(view, key, context);
             StateFiles.write(
                     network.console(), new ConsoleRecord(console.address().getPort(), key));
             LOG.info("the console of network {} is at {}", network.name(), console.address());
@@ -44,11 +45,12 @@ public final class ServedConsole implements AutoCloseable {
         }
     }
 
-    private static Console start(ConsoleView view, String key, Machine machine) throws IOException {
+    private static Console start(ConsoleView view, String key, CliContext context)
+            throws IOException {
         try {
-            return Console.start(view, view.network().ports().console(), key, machine.clock());
+            return Console.start(view, view.network().ports().console(), key, context.clock());
         } catch (IOException taken) {
-            return Console.start(view, 0, key, machine.clock());
+            return Console.start(view, 0, key, context.clock());
         }
     }
 

@@ -27,7 +27,7 @@ record MasternodeRows(TimeNetworkStatus status) {
     private static final List<String> HEADER =
             List.of("NODE", "VERSION", "STATE", "HEIGHT", "SIGNED", "PEERS");
 
-    private static final String IN_WORK = "rolling";
+    private static final String ROLLING = "rolling";
     private static final String NOT_READY = "not ready";
 
     /** Returns the rows that fit; if some do not, upgrading and unready masternodes come first. */
@@ -76,7 +76,7 @@ record MasternodeRows(TimeNetworkStatus status) {
     }
 
     private boolean isNotable(MemberStatus one) {
-        return IN_WORK.equals(state(one))
+        return ROLLING.equals(state(one))
                 || (!one.ready() && !status.hibernated().contains(one.pod()));
     }
 
@@ -85,14 +85,14 @@ record MasternodeRows(TimeNetworkStatus status) {
             return "hibernated";
         }
         Optional<RolloutStatus> rollout =
-                Optional.ofNullable(status.rollout()).filter(NetworkScreen::goesOn);
+                Optional.ofNullable(status.rollout()).filter(NetworkScreen::isInProgress);
         if (rollout.filter(known -> known.upgrading().contains(one.pod())).isPresent()) {
-            return IN_WORK;
+            return ROLLING;
         }
         if (!one.ready()) {
             return Optional.ofNullable(one.state())
                     .filter(state -> state != MemberState.READY)
-                    .map(MemberStates::words)
+                    .map(MemberStates::describe)
                     .orElse(NOT_READY);
         }
         return rollout.map(known -> isDone(one, known) ? "done" : "pending").orElse("ready");

@@ -13,17 +13,17 @@ import java.util.Optional;
 /**
  * Renders {@code timenet status}: a summary line, the masternode table and any unhealthy conditions.
  *
- * @param standing the network's state in one word
+ * @param displayState the network's state in one word
  * @param masternodes one row per masternode
  */
 public record NetworkReport(
-        String name, String standing, TimeNetworkStatus status, Table masternodes) {
+        String name, String displayState, TimeNetworkStatus status, Table masternodes) {
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(summary());
         lines.add("");
         lines.addAll(masternodes.lines());
-        List<String> troubles = StatusLines.troubles(status);
+        List<String> troubles = StatusLines.unhealthyConditions(status);
         if (!troubles.isEmpty()) {
             lines.add("");
             lines.addAll(troubles);
@@ -35,8 +35,8 @@ public record NetworkReport(
                 .ifPresent(rules -> lines.addAll(List.of("", rules(rules))));
         Optional.ofNullable(status.chain())
                 .map(ChainStatus::join)
-                .ifPresent(
-                        line -> lines.addAll(List.of("", "others can join with: timenet join " + line)));
+                .ifPresent(line ->
+                        lines.addAll(List.of("", "others can join with: timenet join " + line)));
         return List.copyOf(lines);
     }
 
@@ -73,8 +73,7 @@ public record NetworkReport(
         }
         List<String> lines = new ArrayList<>();
         lines.add("");
-        lines.addAll(
-                new Table(List.of("EXTERNAL", "NODE ID", "VERSION", "STATE"), others).lines());
+        lines.addAll(new Table(List.of("EXTERNAL", "NODE ID", "VERSION", "STATE"), others).lines());
         return lines;
     }
 
@@ -90,7 +89,7 @@ public record NetworkReport(
     private String summary() {
         List<String> parts = new ArrayList<>();
         parts.add(name);
-        parts.add(standing);
+        parts.add(displayState);
         parts.add("version " + Optional.ofNullable(status.version()).orElse("-"));
         Optional.ofNullable(status.chain()).ifPresent(chain -> parts.addAll(chain(chain)));
         Optional.ofNullable(status.connections())

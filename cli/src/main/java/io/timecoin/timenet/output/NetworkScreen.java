@@ -7,8 +7,8 @@ import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.status.Troubles;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.status.UnhealthyConditions;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,9 +21,10 @@ import java.util.stream.Stream;
  * Renders the full-screen view of {@code timenet status --watch}: the chain, the rollout, unhealthy conditions, and the
  * masternodes with their connections.
  *
- * @param standing the network's state in one word
+ * @param displayState the network's state in one word
  */
-public record NetworkScreen(String name, String standing, TimeNetworkStatus status, Instant now) {
+public record NetworkScreen(
+        String name, String displayState, TimeNetworkStatus status, Instant now) {
     private static final String BOLD = "\u001b[1m";
     private static final String YELLOW = "\u001b[33m";
     private static final String PLAIN = "\u001b[0m";
@@ -34,12 +35,12 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
     /** Returns the lines that fit on the screen; masternodes that do not fit are summarized as counts. */
     public List<String> lines(Screen.Size size, boolean colours) {
         Page page = new Page(size.columns(), colours);
-        page.add(BOLD, name, standing + versions());
+        page.add(BOLD, name, displayState + versions());
         Optional.ofNullable(status.chain()).ifPresent(chain -> page.add("", "blocks", of(chain)));
         Optional.ofNullable(status.connections())
                 .ifPresent(counts -> page.add("", "connected", of(counts)));
         Optional.ofNullable(status.rollout()).ifPresent(rollout -> rollout(rollout, page));
-        troubles().forEach(one -> page.add(YELLOW, one.getType(), one.getMessage()));
+        unhealthyConditions().forEach(one -> page.add(YELLOW, one.getType(), one.getMessage()));
         if (!status.members().isEmpty()) {
             page.lines.add("");
             new MasternodeRows(status)
@@ -69,7 +70,9 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
 
     private static String of(ConnectionCounts counts) {
         return "%d of %d pairs".formatted(counts.established(), counts.expected())
-                + (counts.missing().isEmpty() ? "" : "; not " + Words.few(counts.missing()));
+                + (counts.missing().isEmpty()
+                        ? ""
+                        : "; not " + MessageText.abbreviate(counts.missing()));
     }
 
     private void rollout(RolloutStatus rollout, Page page) {
@@ -79,11 +82,14 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
                         .distinct()
                         .collect(Collectors.joining(" to "));
         String summary = Optional.ofNullable(rollout.summary()).orElse("begins");
-        if (!goesOn(rollout)) {
+        if (!isInProgress(rollout)) {
             page.add("", "rollout", image + ", " + summary);
             return;
         }
-        String wave = rollout.upgrading().isEmpty() ? "" : ": " + Words.few(rollout.upgrading());
+        String wave =
+                rollout.upgrading().isEmpty()
+                        ? ""
+                        : ": " + MessageText.abbreviate(rollout.upgrading());
         page.add(
                 "",
                 "rollout",
@@ -104,15 +110,17 @@ public record NetworkScreen(String name, String standing, TimeNetworkStatus stat
                         .formatted(passed.size(), all.size(), String.join(", ", passed));
     }
 
-    static boolean goesOn(RolloutStatus rollout) {
+    static boolean isInProgress(RolloutStatus rollout) {
         return rollout.completedAt() == null;
     }
 
     /** Omits {@code RolloutComplete} during a rollout, which has its own section. */
-    private List<Condition> troubles() {
+    private List<Condition> unhealthyConditions() {
         boolean rolling =
-                Optional.ofNullable(status.rollout()).filter(NetworkScreen::goesOn).isPresent();
-        return Troubles.of(status).stream()
+                Optional.ofNullable(status.rollout())
+                        .filter(NetworkScreen::isInProgress)
+                        .isPresent();
+        return UnhealthyConditions.of(status).stream()
                 .filter(one -> !rolling || !"RolloutComplete".equals(one.getType()))
                 .toList();
     }

@@ -7,7 +7,7 @@ public final class Progress {
     private static final String CLEAR_LINE = "\r\u001b[K";
 
     /** Turns off line wrapping, because a wrapped line cannot be redrawn. */
-    private static final String CUT = "\u001b[?7l";
+    private static final String NO_WRAP = "\u001b[?7l";
 
     private static final String WRAP = "\u001b[?7h";
 
@@ -24,23 +24,23 @@ public final class Progress {
             return;
         }
         shown = line;
-        if (terminal.redraws()) {
-            terminal.err().print(CLEAR_LINE + CUT + line + WRAP);
+        if (terminal.canRedraw()) {
+            terminal.err().print(CLEAR_LINE + NO_WRAP + line + WRAP);
             terminal.err().flush();
         } else {
-            terminal.say(line);
+            terminal.printErr(line);
         }
     }
 
     /** Prints a permanent line. */
-    public void keep(String line) {
+    public void printLine(String line) {
         clear();
-        terminal.say(line);
+        terminal.printErr(line);
     }
 
     /** Erases the progress line. */
     public void clear() {
-        if (terminal.redraws() && !shown.isEmpty()) {
+        if (terminal.canRedraw() && !shown.isEmpty()) {
             terminal.err().print(CLEAR_LINE);
             terminal.err().flush();
         }

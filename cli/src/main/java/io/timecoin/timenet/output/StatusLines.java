@@ -8,7 +8,7 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.status.Troubles;
+import io.timecoin.operator.rollout.status.UnhealthyConditions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class StatusLines {
         return Optional.ofNullable(status.rollout())
                 .map(RolloutStatus::waitingFor)
                 .or(() -> Optional.ofNullable(status.scaling()).map(ScalingStatus::waitingFor))
-                .orElseGet(() -> troubles(status).stream().findFirst().orElse(""));
+                .orElseGet(() -> unhealthyConditions(status).stream().findFirst().orElse(""));
     }
 
     /** Describes why the rollout failed. */
@@ -79,7 +79,7 @@ public final class StatusLines {
      *
      * @param why the reason that it is not updated
      */
-    public static TimeNetworkStatus lastSeen(TimeNetworkStatus status, String why) {
+    public static TimeNetworkStatus withoutHealth(TimeNetworkStatus status, String why) {
         Condition unready =
                 new ConditionBuilder()
                         .withType("Ready")
@@ -110,8 +110,8 @@ public final class StatusLines {
     }
 
     /** Formats the unhealthy conditions. */
-    public static List<String> troubles(TimeNetworkStatus status) {
-        return Troubles.of(status).stream()
+    public static List<String> unhealthyConditions(TimeNetworkStatus status) {
+        return UnhealthyConditions.of(status).stream()
                 .map(condition ->
                         condition.getType()
                                 + " "

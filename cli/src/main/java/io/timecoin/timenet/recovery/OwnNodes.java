@@ -26,7 +26,7 @@ import java.util.Set;
 final class OwnNodes implements AutoCloseable {
 
     /** How long a node may be busy, restarting or fetching the last blocks. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -88,7 +88,7 @@ final class OwnNodes implements AutoCloseable {
 
     /** Empty for a node whose release cannot recover. */
     Optional<RecoveryCalls.State> state(Voter voter) throws InterruptedException {
-        return ask(
+        return callWithRetry(
                 voter,
                 node -> {
                     try {
@@ -103,12 +103,12 @@ final class OwnNodes implements AutoCloseable {
     }
 
     <T> T call(Voter voter, Call<T> call) throws InterruptedException {
-        return ask(voter, node -> node.call(call));
+        return callWithRetry(voter, node -> node.call(call));
     }
 
     /** Stages a record on the node, then issues the call that uses it. */
     <T> T call(Voter voter, RecoveryRecord record, Call<T> call) throws InterruptedException {
-        return ask(
+        return callWithRetry(
                 voter,
                 node -> {
                     RecoveryCalls.stage(node, record);
@@ -116,8 +116,8 @@ final class OwnNodes implements AutoCloseable {
                 });
     }
 
-    <T> T ask(Voter voter, Step<T> step) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    <T> T callWithRetry(Voter voter, Step<T> step) throws InterruptedException {
+        long end = System.nanoTime() + RETRY_TIMEOUT.toNanos();
         while (true) {
             try {
                 return step.take(client(voter));

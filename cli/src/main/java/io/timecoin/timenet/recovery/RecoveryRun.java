@@ -5,8 +5,8 @@ import io.timecoin.api.RecoveryCalls;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.Poller;
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.Waiting;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.certificate.recovery.RecoveryRefused;
@@ -15,7 +15,7 @@ import io.timecoin.node.certificate.recovery.Statement;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.timenet.place.RunningNodes;
+import io.timecoin.timenet.platform.RunningNodes;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,9 +46,10 @@ public final class RecoveryRun {
     private final Terminal terminal;
     private final Clock clock;
     private final RecoveryTarget target;
-    private final RecoveryOrder order;
+    private final RecoveryOptions order;
 
-    public RecoveryRun(Terminal terminal, Clock clock, RecoveryTarget target, RecoveryOrder order) {
+    public RecoveryRun(
+            Terminal terminal, Clock clock, RecoveryTarget target, RecoveryOptions order) {
         this.terminal = terminal;
         this.clock = clock;
         this.target = target;
@@ -93,7 +94,7 @@ public final class RecoveryRun {
                 return;
             }
             lost = lost(voters, nodes.call(own(voters).getFirst(), Calls.genesis()));
-            requireSafe(new Prognosis(voters, lost, Optional.empty()));
+            requireSafe(new RecoveryAssessment(voters, lost, Optional.empty()));
             confirm("Give up %s and upgrade the rest to %s?".formatted(Voter.labels(lost), image));
         }
         target.upgrade(image, names(lost));
@@ -106,42 +107,48 @@ public final class RecoveryRun {
             return;
         }
         Genesis genesis = nodes.call(own(voters).getFirst(), Calls.genesis());
-        Prognosis counted = new Prognosis(voters, lost(voters, genesis), Optional.empty());
-        Exchange exchange = new Exchange(order.file(), genesis.hash(), counted.survivors());
+        RecoveryAssessment counted =
+                new RecoveryAssessment(voters, lost(voters, genesis), Optional.empty());
+        StatementExchange exchange =
+                new StatementExchange(order.file(), genesis.hash(), counted.survivors());
         Optional<RecoveryPlan> plan =
                 canRecover(nodes, voters)
                         ? preview(nodes, genesis, counted.survivors(), exchange)
                         : Optional.empty();
-        Prognosis prognosis = new Prognosis(voters, counted.lost(), plan);
-        prognosis.lines().forEach(terminal::print);
+        RecoveryAssessment assessment = new RecoveryAssessment(voters, counted.lost(), plan);
+        assessment.lines().forEach(terminal::print);
         if (order.dryRun()) {
             terminal.print(
                     "\nNothing was changed. To recover, repeat the command without --dry-run"
-                            + options(prognosis));
+                            + options(assessment));
             return;
         }
-        requireSafe(prognosis);
+        requireSafe(assessment);
         confirm("Recover the chain?");
         try {
-            declareAndSign(nodes, genesis, prognosis, exchange);
+            declareAndSign(nodes, genesis, assessment, exchange);
         } catch (CommandException e) {
             if (!isRefusalOfRecord(e)) {
                 throw e;
             }
-            terminal.say("a survivor refuses the record: collecting all statements again");
+            terminal.printErr("a survivor refuses the record: collecting all statements again");
             exchange.renew();
-            declareAndSign(nodes, genesis, prognosis, exchange);
+            declareAndSign(nodes, genesis, assessment, exchange);
         }
     }
 
     private void declareAndSign(
-            OwnNodes nodes, Genesis genesis, Prognosis prognosis, Exchange exchange)
+            OwnNodes nodes,
+            Genesis genesis,
+            RecoveryAssessment assessment,
+            StatementExchange exchange)
             throws IOException, InterruptedException {
-        if (declare(nodes, prognosis, exchange)) {
+        if (declare(nodes, assessment, exchange)) {
             RecoveryPlan plan = exchange.record().plan(genesis, new Ed25519());
             sign(
                     nodes,
-                    new Prognosis(prognosis.voters(), prognosis.lost(), Optional.of(plan)),
+                    new RecoveryAssessment(
+                            assessment.voters(), assessment.lost(), Optional.of(plan)),
                     exchange);
         }
     }
@@ -152,7 +159,7 @@ public final class RecoveryRun {
     }
 
     private static List<Voter> own(Voters voters) {
-        List<Voter> own = voters.those(Voter.Reach.HERE);
+        List<Voter> own = voters.withReachability(Voter.Reachability.HERE);
         if (own.isEmpty()) {
             throw CommandException.failed(
                     "none of the nodes that answer is a voter: only surviving voters can recover a chain. Other nodes follow once they accept the recovery's ID");
@@ -180,7 +187,7 @@ public final class RecoveryRun {
     }
 
     private List<Voter> lost(Voters voters, Genesis genesis) {
-        List<Voter> silent = voters.those(Voter.Reach.SILENT);
+        List<Voter> silent = voters.withReachability(Voter.Reachability.SILENT);
         if (order.lost().isEmpty() && silent.isEmpty() && voters.awaitsHandover()) {
             return List.of();
         }
@@ -228,14 +235,15 @@ public final class RecoveryRun {
 
     /** The plan as of now; empty while the statement of another owner's survivor is missing. */
     private static Optional<RecoveryPlan> preview(
-            OwnNodes nodes, Genesis genesis, List<Voter> survivors, Exchange exchange)
+            OwnNodes nodes, Genesis genesis, List<Voter> survivors, StatementExchange exchange)
             throws InterruptedException {
         SharedPayments shared = new SharedPayments();
         List<Statement> statements = new ArrayList<>();
         for (Voter voter : survivors) {
-            if (voter.reach() == Voter.Reach.HERE) {
+            if (voter.reach() == Voter.Reachability.HERE) {
                 Statement statement =
-                        nodes.ask(voter, node -> RecoveryCalls.preview(node, ids(survivors)));
+                        nodes.callWithRetry(
+                                voter, node -> RecoveryCalls.preview(node, ids(survivors)));
                 statements.add(shared.share(statement));
             } else {
                 exchange.statement(voter)
@@ -248,79 +256,82 @@ public final class RecoveryRun {
                 : Optional.empty();
     }
 
-    private static String options(Prognosis prognosis) {
+    private static String options(RecoveryAssessment assessment) {
         String options =
-                (prognosis.lost().isEmpty()
+                (assessment.lost().isEmpty()
                                 ? ""
-                                : " --lost " + prognosis.voters().arguments(prognosis.lost()))
-                        + (elsewhere(prognosis).isEmpty() ? "" : " --file FILE")
-                        + (prognosis.shortfalls().isEmpty() ? "" : " --accept-data-loss");
+                                : " --lost " + assessment.voters().arguments(assessment.lost()))
+                        + (elsewhere(assessment).isEmpty() ? "" : " --file FILE")
+                        + (assessment.shortfalls().isEmpty() ? "" : " --accept-data-loss");
         return options.isEmpty() ? "" : " and with" + options;
     }
 
-    private static List<Voter> elsewhere(Prognosis prognosis) {
-        return prognosis.survivors().stream()
-                .filter(voter -> voter.reach() != Voter.Reach.HERE)
+    private static List<Voter> elsewhere(RecoveryAssessment assessment) {
+        return assessment.survivors().stream()
+                .filter(voter -> voter.reach() != Voter.Reachability.HERE)
                 .toList();
     }
 
-    private void requireSafe(Prognosis prognosis) {
-        if (!elsewhere(prognosis).isEmpty() && order.file().isEmpty()) {
+    private void requireSafe(RecoveryAssessment assessment) {
+        if (!elsewhere(assessment).isEmpty() && order.file().isEmpty()) {
             throw CommandException.badInput(
                     "every survivor must take part, and these do not answer here: %s. Start them, add them to --lost, or exchange a --file with their owners"
-                            .formatted(Voter.labels(elsewhere(prognosis))));
+                            .formatted(Voter.labels(elsewhere(assessment))));
         }
-        if (!prognosis.shortfalls().isEmpty() && !order.acceptLoss()) {
+        if (!assessment.shortfalls().isEmpty() && !order.acceptLoss()) {
             throw CommandException.badInput(
                     "this recovery may lose blocks and reverse final payments: %s. Bring back more voters, or add --accept-data-loss"
-                            .formatted(String.join("; ", prognosis.shortfalls())));
+                            .formatted(String.join("; ", assessment.shortfalls())));
         }
     }
 
     private void confirm(String question) throws IOException {
-        if (!order.confirmed() && !(terminal.interactive() && terminal.agrees(question))) {
+        if (!order.confirmed() && !(terminal.interactive() && terminal.confirm(question))) {
             throw CommandException.badInput("not confirmed: answer yes, or add --yes");
         }
     }
 
     /** Returns whether every survivor has made its statement. */
-    private boolean declare(OwnNodes nodes, Prognosis prognosis, Exchange exchange)
+    private boolean declare(
+            OwnNodes nodes, RecoveryAssessment assessment, StatementExchange exchange)
             throws InterruptedException {
         // A file that cannot be written must fail before any node stops voting.
         exchange.save();
-        for (Voter voter : own(prognosis.voters())) {
+        for (Voter voter : own(assessment.voters())) {
             boolean renew = exchange.needsNewStatement(voter);
             SignedStatement statement =
-                    nodes.ask(
+                    nodes.callWithRetry(
                             voter,
-                            node -> RecoveryCalls.declare(node, ids(prognosis.survivors()), renew));
+                            node ->
+                                    RecoveryCalls.declare(
+                                            node, ids(assessment.survivors()), renew));
             exchange.add(statement);
-            terminal.say(voter.label() + " has stopped voting and made its statement");
+            terminal.printErr(voter.label() + " has stopped voting and made its statement");
         }
-        return handOn(
+        return saveAndCheckComplete(
                 exchange,
                 "statements",
-                prognosis.survivors().stream()
+                assessment.survivors().stream()
                         .filter(voter -> exchange.statement(voter).isEmpty())
                         .toList());
     }
 
-    private void sign(OwnNodes nodes, Prognosis prognosis, Exchange exchange)
+    private void sign(OwnNodes nodes, RecoveryAssessment assessment, StatementExchange exchange)
             throws IOException, InterruptedException {
-        requireSafe(prognosis);
-        RecoveryId id = prognosis.plan().orElseThrow().id();
-        List<Voter> own = own(prognosis.voters());
+        requireSafe(assessment);
+        RecoveryId id = assessment.plan().orElseThrow().id();
+        List<Voter> own = own(assessment.voters());
         for (Voter voter : own) {
             exchange.add(
                     nodes.call(voter, exchange.record(), RecoveryCalls.sign(order.acceptLoss())));
-            terminal.say(voter.label() + " has signed the record");
+            terminal.printErr(voter.label() + " has signed the record");
         }
         // Accept before sharing the signatures: with them, any owner can complete the recovery.
-        target.accept(id, names(prognosis.lost()));
-        if (handOn(
+        target.accept(id, names(assessment.lost()));
+        if (saveAndCheckComplete(
                 exchange,
                 "signatures",
-                prognosis.survivors().stream()
+                assessment.survivors().stream()
                         .filter(voter -> !exchange.isSignedBy(voter))
                         .toList())) {
             for (Voter voter : own) {
@@ -331,7 +342,8 @@ public final class RecoveryRun {
     }
 
     /** Saves the file, and returns whether every survivor has contributed. */
-    private boolean handOn(Exchange exchange, String what, List<Voter> missing) {
+    private boolean saveAndCheckComplete(
+            StatementExchange exchange, String what, List<Voter> missing) {
         exchange.save();
         if (!missing.isEmpty()) {
             terminal.print(
@@ -347,7 +359,7 @@ public final class RecoveryRun {
                         nodes.status(voter)
                                 .filter(status -> status.chain().height() > id.height())
                                 .isPresent();
-        if (!Waiting.until(order.timeout(), () -> own.stream().allMatch(advances))) {
+        if (!Poller.until(order.timeout(), () -> own.stream().allMatch(advances))) {
             throw new CommandException(
                     ExitCode.TIMED_OUT,
                     "recovery %s is committed, but no block has followed it within %d s: check that the survivors run and are connected"

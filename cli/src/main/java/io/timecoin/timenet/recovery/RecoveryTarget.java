@@ -2,7 +2,7 @@ package io.timecoin.timenet.recovery;
 
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.timenet.place.RunningNodes;
+import io.timecoin.timenet.platform.RunningNodes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -5,13 +5,13 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** A masternode with a seat, as the owner's nodes see it. */
-record Voter(NodeId id, String name, Reach reach) {
+record Voter(NodeId id, String name, Reachability reach) {
 
     /** The number of hex digits in an abbreviated node ID. */
     static final int SHORT_ID = 12;
 
     /** A voter's reachability from the owner's nodes. */
-    enum Reach {
+    enum Reachability {
         /** It is one of the owner's nodes, and answers. */
         HERE,
         /** One of the owner's nodes is connected to it. */

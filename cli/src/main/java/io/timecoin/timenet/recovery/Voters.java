@@ -44,18 +44,18 @@ record Voters(NodeStatus head, List<Voter> all) {
                         .toList());
     }
 
-    private static Voter.Reach reach(String id, List<NodeStatus> own) {
+    private static Voter.Reachability reach(String id, List<NodeStatus> own) {
         if (own.stream().anyMatch(status -> status.nodeId().equals(id))) {
-            return Voter.Reach.HERE;
+            return Voter.Reachability.HERE;
         }
         return own.stream()
                         .flatMap(status -> status.peers().stream())
                         .anyMatch(peer -> peer.nodeId().equals(id))
-                ? Voter.Reach.CONNECTED
-                : Voter.Reach.SILENT;
+                ? Voter.Reachability.CONNECTED
+                : Voter.Reachability.SILENT;
     }
 
-    List<Voter> those(Voter.Reach reach) {
+    List<Voter> withReachability(Voter.Reachability reach) {
         return all.stream().filter(voter -> voter.reach() == reach).toList();
     }
 
@@ -64,7 +64,7 @@ record Voters(NodeStatus head, List<Voter> all) {
     }
 
     boolean hasQuorum() {
-        return all.size() - those(Voter.Reach.SILENT).size() >= quorum();
+        return all.size() - withReachability(Voter.Reachability.SILENT).size() >= quorum();
     }
 
     /** Whether a quorum is connected, blocks are produced and payments are approved. */
@@ -82,7 +82,7 @@ record Voters(NodeStatus head, List<Voter> all) {
 
     /** Whether a name or ID matches a voter that can be declared lost. */
     boolean knows(String name) {
-        return matching(name).stream().anyMatch(voter -> voter.reach() != Voter.Reach.HERE);
+        return matching(name).stream().anyMatch(voter -> voter.reach() != Voter.Reachability.HERE);
     }
 
     /**
@@ -98,7 +98,9 @@ record Voters(NodeStatus head, List<Voter> all) {
     private Voter lost(String name) {
         List<Voter> matching = matching(name);
         List<Voter> away =
-                matching.stream().filter(voter -> voter.reach() != Voter.Reach.HERE).toList();
+                matching.stream()
+                        .filter(voter -> voter.reach() != Voter.Reachability.HERE)
+                        .toList();
         if (matching.isEmpty()) {
             throw CommandException.badInput(
                     "--lost: the chain has no voter \"%s\"; its voters are %s"

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.PortBlock;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.console.Console;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
@@ -107,7 +107,7 @@ public final class ComposeProject {
         project.put("name", network.getMetadata().getName());
         List<KeyedMasternode> masternodes = new ArrayList<>();
         List<PeerList.Entry> peers = new ArrayList<>();
-        for (Masternodes.Wanted wanted : Masternodes.of(network.getSpec())) {
+        for (Masternodes.Desired wanted : Masternodes.of(network.getSpec())) {
             MasternodeKey key = MasternodeKey.generate();
             addService(wanted, masternodes.size());
             addConfig(wanted.name() + "-key", key.pem());
@@ -149,7 +149,7 @@ public final class ComposeProject {
                 .render();
     }
 
-    private void addService(Masternodes.Wanted masternode, int slot) {
+    private void addService(Masternodes.Desired masternode, int slot) {
         String name = masternode.name();
         ObjectNode service = project.withObjectProperty("services").putObject(name);
         service.put("image", network.getSpec().image())

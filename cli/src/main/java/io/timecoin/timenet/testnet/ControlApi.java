@@ -11,8 +11,8 @@ import io.timecoin.api.Amounts;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Typed;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.InputParser;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
@@ -196,7 +196,7 @@ final class ControlApi implements HttpHandler {
     }
 
     private static Address address(JsonNode body, String field) {
-        return Typed.address(required(body, field).asText());
+        return InputParser.address(required(body, field).asText());
     }
 
     private static long amount(JsonNode body) {

@@ -2,13 +2,13 @@ package io.timecoin.timenet.testnet;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.Assignment;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.Assignment;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.console.Console;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.node.status.NodeStatus;
@@ -18,8 +18,8 @@ import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.timenet.local.ConsoleView;
 import io.timecoin.timenet.local.ForegroundNetwork;
 import io.timecoin.timenet.local.LocalNetwork;
-import io.timecoin.timenet.local.NodeProcesses;
-import io.timecoin.timenet.local.ProcessStep;
+import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.local.process.ProcessStep;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -35,7 +35,7 @@ final class Testnet {
     /** Far above a start on a busy machine, which takes seconds. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Machine machine;
+    private final CliContext context;
     private final TestnetSettings settings;
     private final NodeClient client;
 
@@ -56,17 +56,17 @@ final class Testnet {
     record NodeState(String name, boolean stopped, boolean ready, long height, String reason) {}
 
     /** Creates or updates the network's files; nothing runs yet. */
-    Testnet(Machine machine, TestnetSettings settings) throws IOException {
-        this.machine = machine;
+    Testnet(CliContext context, TestnetSettings settings) throws IOException {
+        this.context = context;
         this.settings = settings;
-        this.client = new NodeClient(machine.clock());
+        this.client = new NodeClient(context.clock());
         this.running = prepare();
     }
 
     private ForegroundNetwork prepare() throws IOException {
         ForegroundNetwork prepared =
                 ForegroundNetwork.prepare(
-                        machine,
+                        context,
                         settings.network(),
                         new PortBlock(TestnetLayout.NODE_PORT_BASE),
                         settings.source());
@@ -92,7 +92,7 @@ final class Testnet {
                                 new InetSocketAddress(TestnetLayout.CONSOLE_PORT),
                                 settings.consoleHosts(),
                                 settings.credentials().token(),
-                                machine.clock()));
+                                context.clock()));
     }
 
     synchronized void stop() throws InterruptedException {
@@ -120,7 +120,7 @@ final class Testnet {
     void stop(String masternode) {
         NodeFolder node = network().masternode(masternode);
         node.setStopped(true);
-        if (!NodeProcesses.end(node, machine.clock().instant())) {
+        if (!NodeProcesses.stopAndWait(node, context.clock().instant())) {
             throw CommandException.failed(
                     masternode + " does not stop, even by force; see its log");
         }
@@ -134,8 +134,8 @@ final class Testnet {
         // Record a requested stop, or the supervisor's crash backoff would delay the next start.
         node.process()
                 .ifPresent(
-                        process -> node.recordProcess(process.stopping(machine.clock().instant())));
-        if (!Waiting.until(ProcessStep.GRACE, () -> node.running().isEmpty())) {
+                        process -> node.recordProcess(process.stopping(context.clock().instant())));
+        if (!Poller.until(ProcessStep.GRACE, () -> node.running().isEmpty())) {
             throw CommandException.failed(masternode + " still runs after SIGKILL");
         }
     }
@@ -149,7 +149,7 @@ final class Testnet {
     }
 
     void awaitHealthy() {
-        if (!Waiting.until(READY_TIMEOUT, () -> problem().isEmpty())) {
+        if (!Poller.until(READY_TIMEOUT, () -> problem().isEmpty())) {
             throw new CommandException(
                     ExitCode.TIMED_OUT,
                     "the network is not healthy after %d s: %s"
@@ -177,7 +177,7 @@ final class Testnet {
     }
 
     private NodeState state(NodeFolder node) {
-        if (node.stopped() || node.asleep()) {
+        if (node.stopped() || node.isHibernated()) {
             return new NodeState(node.name(), true, false, 0, "is stopped");
         }
         if (!(client.health(rpc(node), "") instanceof Health.Answered answered)) {

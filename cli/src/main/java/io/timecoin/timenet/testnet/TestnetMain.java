@@ -3,8 +3,8 @@ package io.timecoin.timenet.testnet;
 import com.sun.net.httpserver.HttpServer;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateLock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -22,25 +22,25 @@ public final class TestnetMain {
     private TestnetMain() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Machine machine = Machine.ofProcess();
+        CliContext context = CliContext.ofProcess();
         try {
             if (arguments.length > 0) {
                 throw CommandException.badInput(
                         "the container takes no arguments; set TIME_TESTNET_… variables, or mount "
                                 + TestnetLayout.MANIFEST);
             }
-            run(machine, TestnetSettings.read(System.getenv(), TestnetLayout.MANIFEST, LOG::info));
+            run(context, TestnetSettings.read(System.getenv(), TestnetLayout.MANIFEST, LOG::info));
         } catch (CommandException e) {
-            machine.terminal().say("time-testnet: " + e.getMessage());
+            context.terminal().printErr("time-testnet: " + e.getMessage());
             System.exit(e.exitCode().number());
         }
     }
 
     /** Runs until the process gets a signal. */
-    private static void run(Machine machine, TestnetSettings settings)
+    private static void run(CliContext context, TestnetSettings settings)
             throws IOException, InterruptedException {
-        try (StateLock _ = lockVolume(machine)) {
-            Testnet testnet = new Testnet(machine, settings);
+        try (StateLock _ = lockVolume(context)) {
+            Testnet testnet = new Testnet(context, settings);
             testnet.start();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(testnet), "shutdown"));
             HttpServer control =
@@ -56,14 +56,14 @@ public final class TestnetMain {
         }
     }
 
-    private static StateLock lockVolume(Machine machine) {
-        Path volume = machine.directories().stateHome();
+    private static StateLock lockVolume(CliContext context) {
+        Path volume = context.directories().stateHome();
         if (!Files.isWritable(volume)) {
             throw CommandException.failed(
                     volume
                             + " is not writable; use a named volume, or run with --user as the folder's owner");
         }
-        return StateLock.tryTake(volume.resolve("testnet.lock"))
+        return StateLock.tryAcquire(volume.resolve("testnet.lock"))
                 .orElseThrow(() ->
                         CommandException.failed("another container uses the volume at " + volume));
     }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.PortBlock;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.timenet.place.Documents;
+import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.WalletException;
 import java.nio.file.Files;
@@ -93,8 +93,8 @@ record TestnetSettings(
                                 .formatted(variable, manifest));
             }
         }
-        Documents documents = new Documents();
-        TimeNetwork network = documents.read(manifest, notices);
+        ManifestLoader manifests = new ManifestLoader();
+        TimeNetwork network = manifests.read(manifest, notices);
         if (network.getSpec().chain().join() != null) {
             throw CommandException.badInput(
                     manifest
@@ -103,7 +103,7 @@ record TestnetSettings(
         notices.accept(
                 "spec.image of %s is ignored: the container runs its own node".formatted(manifest));
         network.getMetadata().setName(NAME);
-        return documents.withImage(network, TestnetLayout.NODE_IMAGE);
+        return manifests.withImage(network, TestnetLayout.NODE_IMAGE);
     }
 
     /** Validated here: loading the manifest validator would add seconds to every start. */

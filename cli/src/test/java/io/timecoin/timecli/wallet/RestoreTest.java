@@ -3,8 +3,8 @@ package io.timecoin.timecli.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.timecli.TimeCli;
 import io.timecoin.wallet.Mnemonic;
@@ -47,15 +47,17 @@ class RestoreTest {
 
     @Test
     void aPersonIsAskedForThemAndAFileIsNot(@TempDir Path folder) {
-        assertThat(said(folder, true)).startsWith("Type or paste the recovery phrase").contains("not 2");
+        assertThat(said(folder, true))
+                .startsWith("Type or paste the recovery phrase")
+                .contains("not 2");
         assertThat(said(folder, false)).doesNotContain("Type").contains("not 2");
     }
 
     private static String said(Path folder, boolean interactive) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(said, true, StandardCharsets.UTF_8);
-        Machine machine =
-                new Machine(
+        CliContext context =
+                new CliContext(
                         new Directories(folder, folder),
                         Path.of("java"),
                         Optional.empty(),
@@ -64,7 +66,7 @@ class RestoreTest {
         InputStream before = System.in;
         System.setIn(new ByteArrayInputStream("two words\n\n".getBytes(StandardCharsets.UTF_8)));
         try {
-            TimeCli.run(machine, "wallet", "restore");
+            TimeCli.run(context, "wallet", "restore");
         } finally {
             System.setIn(before);
         }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
 import io.timecoin.operator.platform.MasternodeKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,13 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 class RefusedCallsTest {
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
     private final Path key;
-    private final Machine machine;
+    private final CliContext context;
 
     RefusedCallsTest(@TempDir Path folder) throws IOException {
         key = Files.writeString(folder.resolve("key.pem"), MasternodeKey.generate().pem());
         PrintStream stream = new PrintStream(written, true, StandardCharsets.UTF_8);
-        machine =
-                new Machine(
+        context =
+                new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
                         Path.of(System.getProperty("java.home"), "bin", "java"),
                         Optional.empty(),
@@ -88,7 +88,7 @@ class RefusedCallsTest {
     }
 
     private int run(String... arguments) {
-        return TimenetCommand.commandLine(machine).execute(arguments);
+        return TimenetCommand.commandLine(context).execute(arguments);
     }
 
     private String output() {

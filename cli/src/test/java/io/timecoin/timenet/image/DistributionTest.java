@@ -3,7 +3,7 @@ package io.timecoin.timenet.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.StateFiles;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -21,15 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** With the real crypto provider and Java of this machine. */
 @EnabledOnOs(OS.LINUX)
 class NativeCodeTest {
-    private static final Processor OTHER =
-            Processor.here() == Processor.AMD64 ? Processor.ARM64 : Processor.AMD64;
+    private static final Architecture OTHER =
+            Architecture.current() == Architecture.AMD64 ? Architecture.ARM64 : Architecture.AMD64;
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
     @TempDir private Path folder = Path.of("");
 
     @Test
     void filesOfTheTargetAreShippedUnchanged() throws Exception {
-        NativeCode here = new NativeCode(Processor.here(), folder);
+        NativeCode here = new NativeCode(Architecture.current(), folder);
         Path empty = Files.createFile(folder.resolve("empty"));
 
         for (Path file : List.of(JAVA, cryptoJar(), empty, folder)) {
@@ -57,7 +57,7 @@ class NativeCodeTest {
     void aProgramOfMacOsIsRefused() throws IOException {
         Path mac = Files.write(folder.resolve("java"), HexFormat.of().parseHex("cffaedfe0c000001"));
 
-        assertThatThrownBy(() -> new NativeCode(Processor.ARM64, folder).shippable(mac))
+        assertThatThrownBy(() -> new NativeCode(Architecture.ARM64, folder).shippable(mac))
                 .hasMessageContaining("is not built for linux/arm64");
     }
 

@@ -26,13 +26,13 @@ class SentSpendsTest {
         spends.start(sent);
 
         assertThat(spends.missing(0)).containsExactly(sent);
-        assertThat(spends.land(sent.txid(), 1)).isEmpty();
-        assertThat(spends.isToldElsewhere(sent.txid())).isTrue();
-        assertThat(spends.land(sent.txid(), 0)).contains(sent);
-        assertThat(spends.land(sent.txid(), 0)).isEmpty();
+        assertThat(spends.markFinal(sent.txid(), 1)).isEmpty();
+        assertThat(spends.isFinalElsewhere(sent.txid())).isTrue();
+        assertThat(spends.markFinal(sent.txid(), 0)).contains(sent);
+        assertThat(spends.markFinal(sent.txid(), 0)).isEmpty();
         assertThat(spends.missing(0)).isEmpty();
-        assertThat(spends.isToldElsewhere(sent.txid())).isFalse();
-        assertThat(spends.landed()).containsExactly(sent.txid());
+        assertThat(spends.isFinalElsewhere(sent.txid())).isFalse();
+        assertThat(spends.finalized()).containsExactly(sent.txid());
     }
 
     @Test
@@ -43,7 +43,7 @@ class SentSpendsTest {
         assertThat(spends.overdue(0, 50)).isEmpty();
         assertThat(spends.overdue(20, 50)).hasSize(1);
         assertThat(spends.overdue(20, 60)).isEmpty();
-        assertThat(spends.land(sent.txid(), 1)).isPresent();
+        assertThat(spends.markFinal(sent.txid(), 1)).isPresent();
     }
 
     @Test
@@ -54,7 +54,7 @@ class SentSpendsTest {
         spends.start(other);
 
         assertThat(spends.missing(10)).isEmpty();
-        assertThat(spends.land(one.txid(), 0)).isPresent();
+        assertThat(spends.markFinal(one.txid(), 0)).isPresent();
         assertThat(spends.doubleSpent()).isZero();
     }
 
@@ -70,11 +70,11 @@ class SentSpendsTest {
         spends.start(all.get(5));
         all.forEach(sent -> spends.accept(sent.txid()));
 
-        spends.land(all.get(0).txid(), 0);
-        spends.land(all.get(4).txid(), 0);
-        spends.giveUp(all.get(5).txid());
+        spends.markFinal(all.get(0).txid(), 0);
+        spends.markFinal(all.get(4).txid(), 0);
+        spends.discard(all.get(5).txid());
 
-        assertThat(spends.account()).isEqualTo(new SentSpends.Account(6, 2, 1, 2, 1));
+        assertThat(spends.totals()).isEqualTo(new SentSpends.Totals(6, 2, 1, 2, 1));
     }
 
     @Test
@@ -86,8 +86,8 @@ class SentSpendsTest {
     }
 
     private void start(SentSpend one, SentSpend other) {
-        spends.start(one.withRival(other.txid()));
-        spends.start(other.withRival(one.txid()));
+        spends.start(one.withConflict(other.txid()));
+        spends.start(other.withConflict(one.txid()));
     }
 
     @Test
@@ -97,8 +97,8 @@ class SentSpendsTest {
         spends.start(one);
         spends.start(other);
 
-        spends.land(one.txid(), 0);
-        spends.land(other.txid(), 1);
+        spends.markFinal(one.txid(), 0);
+        spends.markFinal(other.txid(), 1);
 
         assertThat(spends.doubleSpent()).isEqualTo(1);
     }

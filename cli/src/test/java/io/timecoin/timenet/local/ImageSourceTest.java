@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.image.ImageStore;
+import io.timecoin.timenet.local.process.RevisionTemplate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -32,20 +33,20 @@ class ImageSourceTest {
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private final Path checkout;
-    private final Machine machine;
+    private final CliContext context;
     private final ImageSource images;
 
     ImageSourceTest(@TempDir Path folder) {
         checkout = folder.resolve("checkout");
         PrintStream stream = new PrintStream(said, true, StandardCharsets.UTF_8);
-        machine =
-                new Machine(
+        context =
+                new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
                         Path.of("false"),
                         Optional.of(checkout),
                         Clock.systemUTC(),
                         new Terminal(stream, stream, false));
-        images = new ImageSource(machine);
+        images = new ImageSource(context);
         update("first");
     }
 
@@ -99,7 +100,7 @@ class ImageSourceTest {
 
     @Test
     void anImageOfTheFirstReleaseIsPointedOut() throws IOException {
-        FakeImages.add(ImageStore.of(machine), "time-node:1.0.0", Map.of(), checkout);
+        FakeImages.add(ImageStore.of(context), "time-node:1.0.0", Map.of(), checkout);
 
         images.require(ImageReference.parse("time-node:1.0.0"));
 
@@ -128,7 +129,7 @@ class ImageSourceTest {
     }
 
     private void networkRuns(ImageReference image) {
-        NetworkFolder network = machine.networks().network("testnet");
+        NetworkFolder network = context.networks().network("testnet");
         TimeNetwork wanted = TestNetworks.withImage(image.toString());
         RevisionTemplate template = RevisionTemplate.of(wanted.getSpec());
         network.setDesired(wanted);

@@ -2,10 +2,10 @@ package io.timecoin.timenet.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.cli.Poller;
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
 import io.timecoin.timenet.load.Funds;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -19,19 +19,19 @@ class LocalFundsTest {
     @Test
     void aCommandWaitsWhileAnotherSpendsTheCoins(@TempDir Path folder)
             throws InterruptedException, ExecutionException {
-        Machine machine =
-                new Machine(
+        CliContext context =
+                new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
                         Path.of("java"),
                         Optional.empty(),
                         Clock.systemUTC(),
                         new Terminal(System.out, System.err, false));
-        Funds funds = new LocalFunds(machine, machine.networks().network("testnet"));
+        Funds funds = new LocalFunds(context, context.networks().network("testnet"));
         FutureTask<Funds.Hold> second = new FutureTask<>(funds::lock);
 
         try (Funds.Hold _ = funds.lock()) {
             Thread command = Thread.ofPlatform().start(second);
-            Waiting.until(
+            Poller.until(
                     Funds.LOCK_TIMEOUT,
                     () -> second.isDone() || command.getState() == Thread.State.TIMED_WAITING);
 

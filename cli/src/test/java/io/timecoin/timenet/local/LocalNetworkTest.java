@@ -5,21 +5,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.FreePorts;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.ProcessRecord;
-import io.timecoin.cli.machine.Processes;
-import io.timecoin.cli.machine.StateFiles;
-import io.timecoin.cli.machine.StateLock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
+import io.timecoin.cli.context.FreePorts;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.ProcessRecord;
+import io.timecoin.cli.context.Processes;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.timenet.image.ImageStore;
+import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.local.process.RevisionTemplate;
+import io.timecoin.timenet.local.state.NodeProvisioner;
+import io.timecoin.timenet.local.supervisor.LocalDriver;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,7 +47,7 @@ class LocalNetworkTest {
     private static final TimeNetwork WANTED = TestNetworks.withImage("time-node:1.0.0");
 
     private final Path scratch;
-    private final Machine machine;
+    private final CliContext context;
     private final NetworkFolder folder;
     private final LocalNetwork network;
     private final NodeFolder gold;
@@ -51,28 +55,27 @@ class LocalNetworkTest {
     LocalNetworkTest(@TempDir Path scratch) {
         this.scratch = scratch;
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-        machine =
-                new Machine(
+        context =
+                new CliContext(
                         new Directories(scratch.resolve("state"), scratch.resolve("data")),
                         Path.of(System.getProperty("java.home"), "bin", "java"),
                         Optional.empty(),
                         Clock.systemUTC(),
                         new Terminal(nowhere, nowhere, false));
-        folder = machine.networks().network("testnet");
-        network = new LocalNetwork(machine, folder);
+        folder = context.networks().network("testnet");
+        network = new LocalNetwork(context, folder);
         gold = folder.node("gold-0");
     }
 
     @BeforeEach
     void startOne() throws IOException {
-        FakeImages.add(ImageStore.of(machine), "time-node:1.0.0", Map.of(), scratch);
+        FakeImages.add(ImageStore.of(context), "time-node:1.0.0", Map.of(), scratch);
         PortBlock ports = FreePorts.block();
-        new Preparation(folder, ports).prepare(WANTED);
+        new NodeProvisioner(folder, ports).prepare(WANTED);
         folder.setDesired(WANTED);
-        NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(machine), machine.java());
-        try (LocalPlatform platform =
-                new LocalPlatform(folder, processes, ports, Clock.systemUTC())) {
-            platform.keepRevision(WANTED);
+        NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(context), context.java());
+        try (LocalDriver driver = new LocalDriver(folder, processes, ports, Clock.systemUTC())) {
+            driver.persistRevision(WANTED);
             gold.assign(
                     gold.assignment()
                             .orElseThrow()
@@ -99,10 +102,10 @@ class LocalNetworkTest {
                         null,
                         null));
 
-        network.takeDown(true);
+        network.shutDown(true);
 
         assertThat(Processes.isRunning(running.pid())).isFalse();
-        assertThat(machine.directories().keptKeys()).doesNotExist();
+        assertThat(context.directories().retainedKeys()).doesNotExist();
         assertThat(folder.path()).doesNotExist();
     }
 
@@ -117,9 +120,9 @@ class LocalNetworkTest {
                         .chain(chain.withMasternodes(1, 0, List.of(other), null))
                         .build());
 
-        network.takeDown(true);
+        network.shutDown(true);
 
-        Path keys = machine.directories().keptKeys();
+        Path keys = context.directories().retainedKeys();
         Path kept = keys.resolve(StateFiles.names(keys).getFirst()).resolve("gold-0.pem");
         assertThat(kept).hasContent(key);
         assertThat(Files.getPosixFilePermissions(kept))
@@ -132,7 +135,7 @@ class LocalNetworkTest {
         ProcessHandle running = gold.running().orElseThrow();
         StateFiles.delete(gold.path().resolve("process.json"));
 
-        network.takeDown(true);
+        network.shutDown(true);
 
         assertThat(running.onExit()).succeedsWithin(Duration.ofMinutes(1));
     }
@@ -140,11 +143,11 @@ class LocalNetworkTest {
     @Test
     void nothingIsDeletedWhileAnotherProcessWorksWithIt() throws IOException {
         Files.createDirectories(gold.data());
-        try (StateLock _ = StateLock.tryTake(gold.dataLock()).orElseThrow()) {
+        try (StateLock _ = StateLock.tryAcquire(gold.dataLock()).orElseThrow()) {
             long self = ProcessHandle.current().pid();
             Files.writeString(gold.dataLock(), Long.toString(self));
 
-            assertThatThrownBy(() -> network.takeDown(true))
+            assertThatThrownBy(() -> network.shutDown(true))
                     .isInstanceOf(CommandException.class)
                     .hasMessageContainingAll("process " + self, "nothing was removed");
         }
@@ -154,8 +157,8 @@ class LocalNetworkTest {
 
     @Test
     void nothingIsStoppedWhileASupervisorWouldStartItAgain() {
-        try (StateLock _ = StateLock.tryTake(folder.supervisorLock()).orElseThrow()) {
-            assertThatThrownBy(() -> network.takeDown(true)).hasMessageContaining("supervisor");
+        try (StateLock _ = StateLock.tryAcquire(folder.supervisorLock()).orElseThrow()) {
+            assertThatThrownBy(() -> network.shutDown(true)).hasMessageContaining("supervisor");
         }
         assertThat(gold.running()).isPresent();
     }
@@ -169,7 +172,7 @@ class LocalNetworkTest {
     }
 
     private String tool(String... arguments) throws Exception {
-        NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(machine), machine.java());
+        NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(context), context.java());
         Process tool = processes.tool(gold, List.of(arguments)).start();
         try (BufferedReader said = tool.inputReader()) {
             String line = said.readLine();
@@ -180,7 +183,7 @@ class LocalNetworkTest {
 
     @Test
     void aMasternodeThatNeverRanHasNothingToWorkOn() {
-        NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(machine), machine.java());
+        NodeProcesses processes = new NodeProcesses(folder, ImageStore.of(context), context.java());
 
         assertThatThrownBy(() -> processes.tool(folder.node("free-0"), List.of("verify")))
                 .hasMessageContaining("free-0 has no data yet");

@@ -1,12 +1,13 @@
 package io.timecoin.timenet.local;
 
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.NodeFolder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.timenet.local.process.NodeProcesses;
 import java.time.Instant;
 
 /** Networks to test with. */
@@ -30,7 +31,7 @@ public final class TestNetworks {
     private TestNetworks() {}
 
     /** That network without a pool. */
-    static TimeNetwork without(String pool) {
+    public static TimeNetwork without(String pool) {
         return TimeNetworkCodec.parse(YAML.replaceAll("(?m)^.*name: " + pool + ",.*\n", ""));
     }
 
@@ -40,7 +41,7 @@ public final class TestNetworks {
     }
 
     /** What a complete rollout leaves in the folder of a prepared network. */
-    static void leaveAsRolledOut(NetworkFolder network, TimeNetwork wanted) {
+    public static void leaveAsRolledOut(NetworkFolder network, TimeNetwork wanted) {
         Revision revision = Revision.of(wanted.getSpec());
         for (NodeFolder node : network.nodes()) {
             node.assign(node.assignment().orElseThrow().withRevision(revision.id()));
@@ -51,8 +52,8 @@ public final class TestNetworks {
                         .build());
     }
 
-    static void killAll(NetworkFolder network) {
+    public static void killAll(NetworkFolder network) {
         network.nodes().forEach(NodeProcesses::kill);
-        network.nodes().forEach(node -> NodeProcesses.end(node, Instant.now()));
+        network.nodes().forEach(node -> NodeProcesses.stopAndWait(node, Instant.now()));
     }
 }

@@ -29,7 +29,7 @@ class ProgressTest {
 
         progress.show("height 1");
         progress.show("height 2");
-        progress.keep("WavePassed");
+        progress.printLine("WavePassed");
 
         assertThat(text())
                 .isEqualTo(

@@ -18,7 +18,7 @@ class StatusLinesTest {
                         condition("BlocksAdvancing", "False"),
                         condition("VersionsMatch", "Unknown"));
 
-        assertThat(StatusLines.troubles(status))
+        assertThat(StatusLines.unhealthyConditions(status))
                 .containsExactly(
                         "BlocksAdvancing False (BecauseBlocksAdvancing): in words",
                         "VersionsMatch Unknown (BecauseVersionsMatch): in words");
@@ -26,7 +26,7 @@ class StatusLinesTest {
 
     @Test
     void aDegradedNetworkIsTold() {
-        assertThat(StatusLines.troubles(status(condition("Degraded", "True"))))
+        assertThat(StatusLines.unhealthyConditions(status(condition("Degraded", "True"))))
                 .containsExactly("Degraded True (BecauseDegraded): in words");
     }
 

@@ -67,18 +67,20 @@ class VotersTest {
 
     @Test
     void theSuggestedArgumentsMeanTheSameVoters() {
-        List<Voter> silent = voters.those(Voter.Reach.SILENT);
+        List<Voter> silent = voters.withReachability(Voter.Reachability.SILENT);
 
         assertThat(voters.lost(List.of(voters.arguments(silent).split(",")))).isEqualTo(silent);
     }
 
     @Test
     void oneSurvivorOfFourRisksDataAndTwoDoNot() {
-        List<Voter> silent = voters.those(Voter.Reach.SILENT);
+        List<Voter> silent = voters.withReachability(Voter.Reachability.SILENT);
 
-        assertThat(new Prognosis(voters, silent, Optional.empty()).shortfalls())
+        assertThat(new RecoveryAssessment(voters, silent, Optional.empty()).shortfalls())
                 .containsExactly("1 of 4 voters survive, and 2 are needed");
-        assertThat(new Prognosis(voters, silent.subList(0, 2), Optional.empty()).shortfalls())
+        assertThat(
+                        new RecoveryAssessment(voters, silent.subList(0, 2), Optional.empty())
+                                .shortfalls())
                 .isEmpty();
     }
 }

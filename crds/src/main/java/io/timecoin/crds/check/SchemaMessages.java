@@ -23,21 +23,21 @@ final class SchemaMessages {
         return switch (error.getKeyword()) {
             case "additionalProperties" -> "unknown field; known here: " + knownFields(schema);
             case "required" -> "is required";
-            case "type" -> shown(value) + " is not allowed: it must be " + kind(schema);
-            case "enum" -> shown(value) + " is not allowed: it must be " + allowed(schema);
+            case "type" -> abbreviate(value) + " is not allowed: it must be " + kind(schema);
+            case "enum" -> abbreviate(value) + " is not allowed: it must be " + allowed(schema);
             case "pattern" ->
-                    shown(value)
+                    abbreviate(value)
                             + " is not allowed"
-                            + withoutBlanks(value, schema)
+                            + suggestWithoutSpaces(value, schema)
                             + purpose(schema)
                             + " (form "
                             + schema.path("pattern").asText()
                             + ")";
-            case "format" -> shown(value) + " is not a " + schema.path("format").asText();
+            case "format" -> abbreviate(value) + " is not a " + schema.path("format").asText();
             case "minimum", "maximum" ->
-                    shown(value) + " is not allowed: it must be " + range(schema);
+                    abbreviate(value) + " is not allowed: it must be " + range(schema);
             case "minLength", "maxLength" ->
-                    shown(value)
+                    abbreviate(value)
                             + " has "
                             + value.asText().length()
                             + " characters: "
@@ -54,7 +54,7 @@ final class SchemaMessages {
     }
 
     /** Suggests the valid form of a value such as {@code 10 Gi}, which Kubernetes rejects because of the space. */
-    private static String withoutBlanks(JsonNode value, JsonNode schema) {
+    private static String suggestWithoutSpaces(JsonNode value, JsonNode schema) {
         String joined = value.asText().replace(" ", "");
         return !joined.equals(value.asText()) && joined.matches(schema.path("pattern").asText())
                 ? " (write " + joined + ")"
@@ -110,7 +110,7 @@ final class SchemaMessages {
         return schema.path(name).decimalValue().stripTrailingZeros().toPlainString();
     }
 
-    private static String shown(JsonNode value) {
+    private static String abbreviate(JsonNode value) {
         String text = value.toString();
         return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "…";
     }

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class TimeNetworkChecker {
 
-    private final ObjectNode definition = Definition.schema();
+    private final ObjectNode definition = CrdSchema.schema();
     private final SchemaCheck schemaCheck = new SchemaCheck(definition);
     private final CelCheck celCheck = new CelCheck(definition);
 

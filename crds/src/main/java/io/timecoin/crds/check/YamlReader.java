@@ -39,7 +39,7 @@ final class YamlReader {
             refuseAliases(text);
             return only(documents(text));
         } catch (JsonProcessingException e) {
-            throw new UnreadableException(place(e.getLocation()) + reason(e));
+            throw new UnreadableException(position(e.getLocation()) + reason(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -71,7 +71,7 @@ final class YamlReader {
             while (parser.nextToken() != null) {
                 if (parser.isCurrentAlias()) {
                     throw new UnreadableException(
-                            place(parser.currentTokenLocation())
+                            position(parser.currentTokenLocation())
                                     + "aliases (*name) are not supported: write the value out");
                 }
             }
@@ -87,7 +87,7 @@ final class YamlReader {
     }
 
     /** Formats a position as a message prefix. Errors about exceeded limits have none. */
-    private static String place(@Nullable JsonLocation location) {
+    private static String position(@Nullable JsonLocation location) {
         return location == null
                 ? ""
                 : "line " + location.getLineNr() + ", column " + location.getColumnNr() + ": ";

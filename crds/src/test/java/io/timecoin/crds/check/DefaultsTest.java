@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Defaults of the schema, which an API server applies, and those of the records are the same. */
 class DefaultsTest {
 
-    private static final JsonNode DEFINITION = Definition.schema();
+    private static final JsonNode DEFINITION = CrdSchema.schema();
 
     @Test
     void theRecordsReadADocumentAsTheApiServerCompletesIt() {

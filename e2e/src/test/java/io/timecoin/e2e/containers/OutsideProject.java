@@ -1,6 +1,6 @@
 package io.timecoin.e2e.containers;
 
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.e2e.Command;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.e2e.SharedImages;
 import io.timecoin.timenet.kubernetes.Cluster;
 import io.timecoin.timenet.kubernetes.KindCluster;
@@ -48,16 +48,16 @@ final class TestCluster implements AutoCloseable {
     }
 
     private static TestCluster create(ClusterLayout layout) {
-        Machine machine = SharedImages.machine();
+        CliContext context = SharedImages.machine();
         if (layout.provider().orElseThrow().equals("source")) {
-            SourceCluster source = new SourceCluster(machine);
+            SourceCluster source = new SourceCluster(context);
             return start(source, source.isRunning() ? () -> {} : source::delete);
         }
         // timenet --on kind knows only the default name.
         KindCluster kind =
                 switch (layout) {
-                    case ONE_NODE -> new KindCluster(machine, KindCluster.DEFAULT_NAME, false);
-                    case THREE_ZONES -> new KindCluster(machine, ZONES_NAME, true);
+                    case ONE_NODE -> new KindCluster(context, KindCluster.DEFAULT_NAME, false);
+                    case THREE_ZONES -> new KindCluster(context, ZONES_NAME, true);
                 };
         return start(kind, kind.isRunning() ? () -> {} : kind::delete);
     }

@@ -138,13 +138,13 @@ public record JoinLine(
     /** Extracts the addresses, and ignores text after the last port, such as a full stop. */
     private static List<String> addresses(String text) {
         Matcher address = ADDRESS.matcher(text);
-        List<String> found = address.results().map(match -> standard(match.group())).toList();
+        List<String> found = address.results().map(match -> bracketIpv6(match.group())).toList();
         check(!found.isEmpty(), text, "the address of a node, host:port");
         return found;
     }
 
     /** Restores the brackets of an IPv6 address, which join strings omit because a shell would expand them. */
-    private static String standard(String address) {
+    private static String bracketIpv6(String address) {
         int port = address.lastIndexOf(':');
         String host = address.substring(0, port);
         return host.indexOf(':') >= 0 && !host.startsWith("[")

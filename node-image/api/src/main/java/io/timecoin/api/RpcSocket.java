@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A JSON-RPC client for one node over a WebSocket, with concurrent calls and subscription notifications. Thread-safe.
  */
 public final class RpcSocket implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final NodeAccess node;
     private final HttpClient http;
@@ -51,7 +51,7 @@ public final class RpcSocket implements AutoCloseable {
      */
     public static RpcSocket open(NodeAccess node, Consumer<JsonNode> notices)
             throws RpcException, InterruptedException {
-        HttpClient http = node.client().connectTimeout(PATIENCE).build();
+        HttpClient http = node.client().connectTimeout(TIMEOUT).build();
         Listener listener = new Listener(node, notices);
         try {
             WebSocket socket =
@@ -76,7 +76,7 @@ public final class RpcSocket implements AutoCloseable {
     public JsonNode call(String method, Object... parameters)
             throws RpcException, InterruptedException {
         try {
-            return send(method, parameters).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return send(method, parameters).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RpcException refused
                     ? refused
@@ -135,7 +135,7 @@ public final class RpcSocket implements AutoCloseable {
         try {
             socket.sendText(text, true).join();
         } catch (CompletionException e) {
-            listener.lost(e);
+            listener.failAll(e);
         } finally {
             writing.unlock();
         }
@@ -163,7 +163,7 @@ public final class RpcSocket implements AutoCloseable {
             CompletableFuture<JsonNode> answer = new CompletableFuture<>();
             waiting.put(id, answer);
             if (gone) {
-                lost(new IllegalStateException("the connection is closed"));
+                failAll(new IllegalStateException("the connection is closed"));
             }
             return answer;
         }
@@ -175,33 +175,33 @@ public final class RpcSocket implements AutoCloseable {
             if (last) {
                 String whole = message.toString();
                 message.setLength(0);
-                received(whole);
+                dispatch(whole);
             }
             from.request(1);
             return null;
         }
 
-        private void received(String text) {
+        private void dispatch(String text) {
             JsonNode answer;
             try {
                 answer = RpcJson.parse(text);
             } catch (RpcException e) {
-                lost(e);
+                failAll(e);
                 return;
             }
             if (answer.isArray()) {
-                answer.forEach(this::answered);
+                answer.forEach(this::completeCall);
             } else if (!answer.has("id")) {
                 notices.accept(answer.path("params"));
             } else if (answer.path("id").isNull()) {
                 // An error without an ID does not identify the rejected calls, so all must fail.
-                lost(RpcException.of(answer.path("error")));
+                failAll(RpcException.of(answer.path("error")));
             } else {
-                answered(answer);
+                completeCall(answer);
             }
         }
 
-        private void answered(JsonNode answer) {
+        private void completeCall(JsonNode answer) {
 
             CompletableFuture<JsonNode> expected = waiting.remove(answer.path("id").asLong());
             if (expected == null) {
@@ -216,7 +216,7 @@ public final class RpcSocket implements AutoCloseable {
 
         @Override
         public @Nullable CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-            lost(
+            failAll(
                     new IllegalStateException(
                             "the node closed the connection: " + status + " " + reason));
             return null;
@@ -224,10 +224,10 @@ public final class RpcSocket implements AutoCloseable {
 
         @Override
         public void onError(WebSocket from, Throwable failure) {
-            lost(failure instanceof Exception e ? e : new IllegalStateException(failure));
+            failAll(failure instanceof Exception e ? e : new IllegalStateException(failure));
         }
 
-        void lost(Exception cause) {
+        void failAll(Exception cause) {
             gone = true;
             RpcException failure = RpcException.unreachable(node, cause);
             waiting.values().forEach(answer -> answer.completeExceptionally(failure));

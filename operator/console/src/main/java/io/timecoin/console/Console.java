@@ -2,7 +2,7 @@ package io.timecoin.console;
 
 import io.timecoin.console.chart.SampleHistory;
 import io.timecoin.console.http.WebServer;
-import io.timecoin.console.network.Looks;
+import io.timecoin.console.network.SnapshotCache;
 import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.console.page.Pages;
 import java.io.IOException;
@@ -18,12 +18,12 @@ import java.util.Set;
 public final class Console implements AutoCloseable {
     private static final int KEY_BYTES = 16;
 
-    private final Looks looks;
+    private final SnapshotCache snapshots;
     private final SampleHistory history;
     private final WebServer server;
 
-    private Console(Looks looks, SampleHistory history, WebServer server) {
-        this.looks = looks;
+    private Console(SnapshotCache snapshots, SampleHistory history, WebServer server) {
+        this.snapshots = snapshots;
         this.history = history;
         this.server = server;
     }
@@ -57,16 +57,16 @@ public final class Console implements AutoCloseable {
             String key,
             Clock clock)
             throws IOException {
-        Looks looks = new Looks(network, clock);
-        SampleHistory history = new SampleHistory(looks, clock);
+        SnapshotCache snapshots = new SnapshotCache(network, clock);
+        SampleHistory history = new SampleHistory(snapshots, clock);
         try {
             WebServer server =
-                    WebServer.start(address, hosts, new Pages(network, looks, history), key);
+                    WebServer.start(address, hosts, new Pages(network, snapshots, history), key);
             history.start();
-            return new Console(looks, history, server);
+            return new Console(snapshots, history, server);
         } catch (IOException e) {
             history.close();
-            looks.close();
+            snapshots.close();
             throw e;
         }
     }
@@ -97,6 +97,6 @@ public final class Console implements AutoCloseable {
     public void close() {
         server.close();
         history.close();
-        looks.close();
+        snapshots.close();
     }
 }

@@ -154,7 +154,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
     }
 
     @Override
-    public TimeNetwork seen() {
+    public TimeNetwork resource() {
         TimeNetwork network =
                 TimeNetworkCodec.parse(
                         """

@@ -1,6 +1,6 @@
 package io.timecoin.tools.bench;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.TimenetCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,24 +15,24 @@ public final class BenchCommand {
 
     /** Entry point that the launcher runs for {@code timenet bench}; the arguments include {@code bench}. */
     public static void main(String[] arguments) {
-        Machine machine = Machine.ofProcess();
-        System.exit(machine.terminal().execute(timenetWithBenchmarks(machine), arguments));
+        CliContext context = CliContext.ofProcess();
+        System.exit(context.terminal().execute(timenetWithBenchmarks(context), arguments));
     }
 
     /** The whole {@code timenet} command line, as users see it. */
-    public static CommandLine timenetWithBenchmarks(Machine machine) {
-        return TimenetCommand.commandLine(machine, commandLine(machine));
+    public static CommandLine timenetWithBenchmarks(CliContext context) {
+        return TimenetCommand.commandLine(context, commandLine(context));
     }
 
-    private static CommandLine commandLine(Machine machine) {
+    private static CommandLine commandLine(CliContext context) {
         return new CommandLine(new BenchCommand())
-                .addSubcommand(new BenchStart(machine))
-                .addSubcommand(new BenchTestnet(machine))
-                .addSubcommand(new BenchNode(machine))
-                .addSubcommand(new BenchRollout(machine))
-                .addSubcommand(new BenchMoney(machine))
-                .addSubcommand(new BenchWallet(machine))
-                .addSubcommand(new BenchGrowth(machine))
-                .addSubcommand(new BenchScale(machine));
+                .addSubcommand(new BenchStart(context))
+                .addSubcommand(new BenchTestnet(context))
+                .addSubcommand(new BenchNode(context))
+                .addSubcommand(new BenchRollout(context))
+                .addSubcommand(new BenchMoney(context))
+                .addSubcommand(new BenchWallet(context))
+                .addSubcommand(new BenchGrowth(context))
+                .addSubcommand(new BenchScale(context));
     }
 }

@@ -1,6 +1,10 @@
 package io.timecoin.tools.bench;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.harness.Subprocess;
+import io.timecoin.tools.bench.metrics.BenchMetric;
+import io.timecoin.tools.bench.metrics.MetricTarget;
 import io.timecoin.tools.simulation.NetworkGrowth;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -15,12 +19,12 @@ final class BenchGrowth extends Benchmark {
 
     @Mixin private final RoundsOption rounds = new RoundsOption();
 
-    BenchGrowth(Machine machine) {
-        super(machine);
+    BenchGrowth(CliContext context) {
+        super(context);
     }
 
     @Override
-    void measure(SeparateMachine apart) throws IOException, InterruptedException {
+    void measure(BenchSandbox sandbox) throws IOException, InterruptedException {
         for (int i = 1; i <= rounds.count(); i++) {
             announce(i, rounds.count());
             run(NetworkGrowth.class, i);
@@ -30,9 +34,11 @@ final class BenchGrowth extends Benchmark {
 
     /** Runs a program whose output lines each hold a number of microseconds and a label. */
     private void run(Class<?> program, int seed) throws IOException, InterruptedException {
-        for (String line : ChildProgram.run(ChildProgram.command(machine, program, seed))) {
+        for (String line : Subprocess.run(Subprocess.command(context, program, seed))) {
             String[] figure = line.split(" ", 2);
-            samples.add(new Measure(figure[1], "µs", Aim.none()), Double.parseDouble(figure[0]));
+            samples.add(
+                    new BenchMetric(figure[1], "µs", MetricTarget.none()),
+                    Double.parseDouble(figure[0]));
         }
     }
 }

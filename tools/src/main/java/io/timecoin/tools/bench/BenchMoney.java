@@ -1,8 +1,9 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Image;
+import io.timecoin.tools.bench.harness.BenchSandbox;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -37,12 +38,12 @@ final class BenchMoney extends Benchmark {
                             + " committedPerSecond and latencyMillis.median.")
     private Optional<Path> beside = Optional.empty();
 
-    BenchMoney(Machine machine) {
-        super(machine);
+    BenchMoney(CliContext context) {
+        super(context);
     }
 
     @Override
-    void measure(SeparateMachine apart) throws Exception {
+    void measure(BenchSandbox sandbox) throws Exception {
         if (rounds < 0 || coins < 0 || rounds + coins == 0) {
             throw CommandException.badInput(
                     "--rounds and --coins must be 0 or more, and one of them more than 0");
@@ -51,18 +52,19 @@ final class BenchMoney extends Benchmark {
             throw CommandException.badInput("--beside needs rounds: --rounds must be 1 or more");
         }
 
-        Optional<PeerRound> peer = beside.map(program -> new PeerRound(program, samples));
-        Image image = apart.image(IMAGE);
+        Optional<ComparisonRound> peer =
+                beside.map(program -> new ComparisonRound(program, samples));
+        Image image = sandbox.image(IMAGE);
         for (int i = 1; i <= rounds; i++) {
             announce(i, rounds);
-            new MoneyRound(apart, samples).run(i == rounds);
+            new PaymentRound(sandbox, samples).run(i == rounds);
             if (peer.isPresent()) {
                 peer.get().run();
             }
         }
         for (int i = 0; coins > 0 && i < Math.max(1, rounds); i++) {
-            machine.terminal().say("creating " + coins + " coins");
-            new ManyCoins(apart, image, samples).run(coins);
+            context.terminal().printErr("creating " + coins + " coins");
+            new LargeUtxoSetRound(sandbox, image, samples).run(coins);
         }
     }
 }

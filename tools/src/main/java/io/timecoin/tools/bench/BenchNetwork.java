@@ -1,13 +1,15 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.PortBlock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.timenet.command.PlaceOption;
 import io.timecoin.timenet.command.TimenetCommand;
-import io.timecoin.timenet.place.Place;
-import io.timecoin.timenet.place.PlacedNetwork;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Platform;
+import io.timecoin.tools.bench.metrics.RolloutBenchMetrics;
+import io.timecoin.tools.bench.metrics.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +26,8 @@ import java.util.Optional;
  * @param folder the directory for its manifests
  * @param masternodes the number of masternodes
  */
-record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, int masternodes) {
+record BenchNetwork(
+        CliContext context, PlatformOption on, Platform platform, Path folder, int masternodes) {
 
     private static final double MILLIS_PER_SECOND = 1e3;
 
@@ -33,7 +36,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
     }
 
     /** Returns the manifest, with the gates of the local example and a 2 s block interval. */
-    private String document(String image, String strategy) {
+    private String manifest(String image, String strategy) {
         return """
         apiVersion: time-coin.io/v1alpha1
         kind: TimeNetwork
@@ -50,13 +53,14 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
     }
 
     /** Starts the network and upgrades it once. */
-    void measureAlone(Samples samples) throws IOException {
+    void measureStartAndUpgrade(Samples samples) throws IOException {
         RolloutStatus start = start();
-        samples.add(RolloutMeasures.FOUR_RUNNING, seconds(created(start), completed(start)));
+        samples.add(RolloutBenchMetrics.FOUR_RUNNING, seconds(created(start), completed(start)));
         RolloutStatus upgrade = apply(Benchmark.NEXT_IMAGE, "Parallel");
         samples.add(
-                RolloutMeasures.FOUR_UPGRADED, seconds(upgrade.startedAt(), completed(upgrade)));
-        samples.add(RolloutMeasures.FOUR_MISSED, (double) upgrade.missedSlots());
+                RolloutBenchMetrics.FOUR_UPGRADED,
+                seconds(upgrade.startedAt(), completed(upgrade)));
+        samples.add(RolloutBenchMetrics.FOUR_MISSED, (double) upgrade.missedSlots());
     }
 
     /** Starts the network, upgrades it in waves, and then downgrades it one by one. */
@@ -66,13 +70,13 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
         RolloutStatus single = apply(Benchmark.IMAGE, "OneByOne");
         double wavesTime = seconds(waves.startedAt(), completed(waves));
         double singleTime = seconds(single.startedAt(), completed(single));
-        samples.add(RolloutMeasures.WAVES, waves.wave());
-        samples.add(RolloutMeasures.WAVES_TIME, wavesTime);
-        samples.add(RolloutMeasures.WAVES_MISSED, (double) waves.missedSlots());
-        samples.add(RolloutMeasures.SINGLE_WAVES, single.wave());
-        samples.add(RolloutMeasures.SINGLE_TIME, singleTime);
-        samples.add(RolloutMeasures.SINGLE_MISSED, (double) single.missedSlots());
-        samples.add(RolloutMeasures.RATIO, wavesTime / singleTime);
+        samples.add(RolloutBenchMetrics.WAVES, waves.wave());
+        samples.add(RolloutBenchMetrics.WAVES_TIME, wavesTime);
+        samples.add(RolloutBenchMetrics.WAVES_MISSED, (double) waves.missedSlots());
+        samples.add(RolloutBenchMetrics.SINGLE_WAVES, single.wave());
+        samples.add(RolloutBenchMetrics.SINGLE_TIME, singleTime);
+        samples.add(RolloutBenchMetrics.SINGLE_MISSED, (double) single.missedSlots());
+        samples.add(RolloutBenchMetrics.RATIO, wavesTime / singleTime);
     }
 
     void takeDown() {
@@ -82,7 +86,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
     /** Starts the network; a local one uses free ports. */
     private RolloutStatus start() throws IOException {
         List<String> ports =
-                on.kind() == PlaceOption.Kind.LOCAL
+                on.kind() == PlatformOption.Kind.LOCAL
                         ? List.of(
                                 "--port-base",
                                 Integer.toString(PortBlock.anyFree(PortBlock.SLOTS).base()))
@@ -98,21 +102,21 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
     private RolloutStatus apply(String image, String strategy, List<String> more)
             throws IOException {
         Path file = folder.resolve(name() + ".yaml");
-        Files.writeString(file, document(image, strategy));
+        Files.writeString(file, manifest(image, strategy));
         List<String> arguments = command("up", file.toString());
         arguments.addAll(more);
         run(arguments);
-        return Optional.ofNullable(placed().status().rollout())
+        return Optional.ofNullable(client().status().rollout())
                 .orElseThrow(() -> CommandException.failed(name() + " reports no rollout"));
     }
 
-    private PlacedNetwork placed() {
-        return place.network(Optional.of(name()));
+    private NetworkClient client() {
+        return platform.network(Optional.of(name()));
     }
 
     /** Returns the creation timestamp on a cluster, or else the start of the first rollout. */
     private Instant created(RolloutStatus first) {
-        return Optional.ofNullable(placed().desired().getMetadata().getCreationTimestamp())
+        return Optional.ofNullable(client().desired().getMetadata().getCreationTimestamp())
                 .map(Instant::parse)
                 .orElse(first.startedAt());
     }
@@ -132,7 +136,7 @@ record BenchNetwork(Machine machine, PlaceOption on, Place place, Path folder, i
     }
 
     private void run(List<String> arguments) {
-        if (TimenetCommand.commandLine(machine).execute(arguments.toArray(String[]::new)) != 0) {
+        if (TimenetCommand.commandLine(context).execute(arguments.toArray(String[]::new)) != 0) {
             throw CommandException.failed(
                     "benchmark aborted: timenet " + String.join(" ", arguments) + " failed");
         }

@@ -1,8 +1,11 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Image;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.harness.Subprocess;
+import io.timecoin.tools.bench.metrics.NodeBenchMetrics;
 import io.timecoin.tools.simulation.MeasureSimulation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,23 +48,23 @@ final class BenchNode extends Benchmark {
         FLOOD
     }
 
-    BenchNode(Machine machine) {
-        super(machine);
+    BenchNode(CliContext context) {
+        super(context);
     }
 
     @Override
-    void measure(SeparateMachine separate) throws IOException, InterruptedException {
+    void measure(BenchSandbox sandbox) throws IOException, InterruptedException {
         int count = rounds.count();
         if (blocks < 1) {
             throw CommandException.badInput("--blocks must be 1 or more");
         }
 
-        Machine apart = separate.machine();
-        Path folder = separate.folder();
-        Image image = separate.image(IMAGE);
-        machine.terminal().say("writing a chain of " + blocks + " blocks");
+        CliContext apart = sandbox.context();
+        Path folder = sandbox.folder();
+        Image image = sandbox.image(IMAGE);
+        context.terminal().printErr("writing a chain of " + blocks + " blocks");
         Path chain = Files.createDirectory(folder.resolve("chain"));
-        ChildProgram.run(ChildProgram.command(machine, ForgeChain.class, chain, blocks));
+        Subprocess.run(Subprocess.command(context, ForgeChain.class, chain, blocks));
         for (int i = 1; i <= count; i++) {
             announce(i, count);
             for (Part part : parts) {
@@ -80,9 +83,9 @@ final class BenchNode extends Benchmark {
 
     private void simulate(int seed) throws IOException, InterruptedException {
         for (String line :
-                ChildProgram.run(ChildProgram.command(machine, MeasureSimulation.class, seed))) {
+                Subprocess.run(Subprocess.command(context, MeasureSimulation.class, seed))) {
             String[] figure = line.split(" ", -1);
-            Optional.ofNullable(NodeMeasures.SIMULATED.get(figure[0]))
+            Optional.ofNullable(NodeBenchMetrics.SIMULATED.get(figure[0]))
                     .ifPresent(measure -> samples.add(measure, Double.parseDouble(figure[1])));
         }
     }

@@ -1,10 +1,12 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.timenet.command.PlaceOption;
-import io.timecoin.timenet.kubernetes.ClusterPlace;
-import io.timecoin.timenet.place.Place;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.kubernetes.KubernetesPlatform;
+import io.timecoin.timenet.platform.Platform;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.metrics.RolloutBenchMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -23,59 +25,60 @@ import picocli.CommandLine.Option;
         })
 final class BenchRollout extends Benchmark {
     /** The smallest network that allows a wave of two. */
-    private static final int FEWEST = 6;
+    private static final int MIN_MASTERNODES = 6;
 
-    private static final int MOST = 30;
+    private static final int MAX_MASTERNODES = 30;
 
-    @Mixin private final PlaceOption on = new PlaceOption();
+    @Mixin private final PlatformOption on = new PlatformOption();
 
     @Option(
             names = "--masternodes",
             paramLabel = "N",
             description = "Size of the larger network, 6 to 30. Default: ${DEFAULT-VALUE}.")
-    private int masternodes = FEWEST;
+    private int masternodes = MIN_MASTERNODES;
 
-    BenchRollout(Machine machine) {
-        super(machine);
+    BenchRollout(CliContext context) {
+        super(context);
     }
 
     @Override
-    void measure(SeparateMachine separate) throws IOException, InterruptedException {
-        if (masternodes < FEWEST || masternodes > MOST) {
+    void measure(BenchSandbox separate) throws IOException, InterruptedException {
+        if (masternodes < MIN_MASTERNODES || masternodes > MAX_MASTERNODES) {
             throw CommandException.badInput(
-                    "--masternodes must be %d to %d".formatted(FEWEST, MOST));
+                    "--masternodes must be %d to %d".formatted(MIN_MASTERNODES, MAX_MASTERNODES));
         }
-        Machine apart = commandsOf(separate);
+        CliContext apart = contextFor(separate);
         Path folder = separate.folder();
-        try (Place place = on.open(apart)) {
-            BenchNetwork four = new BenchNetwork(apart, on, place, folder, 4);
-            machine.terminal().say("a network of 4: start and upgrade");
-            four.measureAlone(samples);
-            if (place instanceof ClusterPlace cluster) {
-                machine.terminal().say("the operator: one idle minute, then a replica restart");
+        try (Platform platform = on.open(apart)) {
+            BenchNetwork four = new BenchNetwork(apart, on, platform, folder, 4);
+            context.terminal().printErr("a network of 4: start and upgrade");
+            four.measureStartAndUpgrade(samples);
+            if (platform instanceof KubernetesPlatform cluster) {
+                context.terminal()
+                        .printErr("the operator: one idle minute, then a replica restart");
                 new OperatorBench(cluster.operator(), on.kind(), samples).measure();
             }
             four.takeDown();
-            machine.terminal()
-                    .say("a network of " + masternodes + ": upgrades in waves and one by one");
-            BenchNetwork larger = new BenchNetwork(apart, on, place, folder, masternodes);
+            context.terminal()
+                    .printErr("a network of " + masternodes + ": upgrades in waves and one by one");
+            BenchNetwork larger = new BenchNetwork(apart, on, platform, folder, masternodes);
             larger.compare(samples);
             larger.takeDown();
         }
-        samples.addAll(RolloutMeasures.PLANNER, PlannerBench.millis());
+        samples.addAll(RolloutBenchMetrics.PLANNER, PlannerBench.millis());
     }
 
     /** Uses separate directories for a local network, and the user's own cluster and images otherwise. */
-    private Machine commandsOf(SeparateMachine apart) {
+    private CliContext contextFor(BenchSandbox sandbox) {
         return switch (on.kind()) {
-            case LOCAL -> apart.machine();
+            case LOCAL -> sandbox.context();
             case KIND, CURRENT, SOURCE ->
-                    new Machine(
-                            machine.directories(),
-                            machine.java(),
-                            machine.checkout(),
-                            machine.clock(),
-                            apart.machine().terminal());
+                    new CliContext(
+                            context.directories(),
+                            context.java(),
+                            context.checkout(),
+                            context.clock(),
+                            sandbox.context().terminal());
         };
     }
 }

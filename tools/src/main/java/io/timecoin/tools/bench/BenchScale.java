@@ -1,8 +1,9 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.PortBlock;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.tools.bench.harness.BenchSandbox;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Option;
                         + " each idle and upgrades it. A masternode needs about 150 MB.")
 final class BenchScale extends Benchmark {
     /** The smallest network that tolerates an upgrade. */
-    private static final int FEWEST = 4;
+    private static final int MIN_MASTERNODES = 4;
 
     @Option(
             names = "--masternodes",
@@ -35,26 +36,27 @@ final class BenchScale extends Benchmark {
             description = "Parts to leave out: freeze, idle, upgrade.")
     private Set<ScaleRound.Part> skipped = Set.of();
 
-    BenchScale(Machine machine) {
-        super(machine);
+    BenchScale(CliContext context) {
+        super(context);
     }
 
     @Override
-    void measure(SeparateMachine apart) throws IOException, InterruptedException {
-        if (sizes.stream().anyMatch(size -> size < FEWEST || size > PortBlock.MAX_MASTERNODES)) {
+    void measure(BenchSandbox sandbox) throws IOException, InterruptedException {
+        if (sizes.stream()
+                .anyMatch(size -> size < MIN_MASTERNODES || size > PortBlock.MAX_MASTERNODES)) {
             throw CommandException.badInput(
                     "--masternodes takes sizes from %d to %d"
-                            .formatted(FEWEST, PortBlock.MAX_MASTERNODES));
+                            .formatted(MIN_MASTERNODES, PortBlock.MAX_MASTERNODES));
         }
         Set<ScaleRound.Part> parts = EnumSet.allOf(ScaleRound.Part.class);
         parts.removeAll(skipped);
-        List.of(IMAGE, NEXT_IMAGE).forEach(apart::image);
+        List.of(IMAGE, NEXT_IMAGE).forEach(sandbox::image);
         for (int size : sizes) {
-            machine.terminal().say(size + " masternodes");
+            context.terminal().printErr(size + " masternodes");
             try {
-                new ScaleRound(apart, size, samples).run(parts);
+                new ScaleRound(sandbox, size, samples).run(parts);
             } finally {
-                apart.down();
+                sandbox.down();
             }
         }
     }

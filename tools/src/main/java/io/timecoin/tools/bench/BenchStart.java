@@ -1,10 +1,14 @@
 package io.timecoin.tools.bench;
 
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.NodeFolder;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.metrics.NodeLogTimings;
+import io.timecoin.tools.bench.metrics.ProcessStats;
+import io.timecoin.tools.bench.metrics.StartupBenchMetrics;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,55 +26,58 @@ import picocli.CommandLine.Mixin;
 final class BenchStart extends Benchmark {
 
     /** The period over which idle CPU time is measured. */
-    private static final Duration REST = Duration.ofSeconds(10);
+    private static final Duration IDLE_TIME = Duration.ofSeconds(10);
 
     @Mixin private final RoundsOption rounds = new RoundsOption();
 
-    BenchStart(Machine machine) {
-        super(machine);
+    BenchStart(CliContext context) {
+        super(context);
     }
 
     @Override
-    void measure(SeparateMachine apart) throws IOException, InterruptedException {
+    void measure(BenchSandbox sandbox) throws IOException, InterruptedException {
         int count = rounds.count();
-        List.of(IMAGE, NEXT_IMAGE).forEach(apart::image);
+        List.of(IMAGE, NEXT_IMAGE).forEach(sandbox::image);
         for (int i = 1; i <= count; i++) {
             announce(i, count);
-            round(apart);
+            round(sandbox);
         }
     }
 
-    private void round(SeparateMachine apart) throws IOException, InterruptedException {
+    private void round(BenchSandbox sandbox) throws IOException, InterruptedException {
         try {
-            samples.add(StartMeasures.UP, apart.up());
-            NetworkFolder network = apart.machine().networks().existing(Optional.empty());
-            measureRest(network.nodes());
-            samples.add(StartMeasures.HELP, 1_000 * apart.seconds("--help"));
-            samples.add(StartMeasures.COMMAND, 1_000 * apart.seconds("status"));
+            samples.add(StartupBenchMetrics.UP, sandbox.up());
+            NetworkFolder network = sandbox.context().networks().existing(Optional.empty());
+            measureIdle(network.nodes());
+            samples.add(StartupBenchMetrics.HELP, 1_000 * sandbox.seconds("--help"));
+            samples.add(StartupBenchMetrics.COMMAND, 1_000 * sandbox.seconds("status"));
             List<List<String>> before = logs(network.nodes());
             readFirstStart(before);
-            samples.add(StartMeasures.UPGRADE, apart.seconds("upgrade", "--image", NEXT_IMAGE));
+            samples.add(
+                    StartupBenchMetrics.UPGRADE, sandbox.seconds("upgrade", "--image", NEXT_IMAGE));
             readUpgrade(before, logs(network.nodes()));
             network.status().history().stream()
                     .findFirst()
                     .map(RolloutRecord::missedSlots)
-                    .ifPresent(missed -> samples.add(StartMeasures.MISSED_SLOTS, (double) missed));
+                    .ifPresent(missed ->
+                            samples.add(StartupBenchMetrics.MISSED_SLOTS, (double) missed));
         } finally {
-            apart.down();
+            sandbox.down();
         }
     }
 
-    private void measureRest(List<NodeFolder> nodes) throws IOException, InterruptedException {
+    private void measureIdle(List<NodeFolder> nodes) throws IOException, InterruptedException {
         List<ProcessHandle> handles =
                 nodes.stream().flatMap(node -> node.running().stream()).toList();
-        List<Duration> before = handles.stream().map(ProcessFigures::processorTime).toList();
-        Thread.sleep(REST);
+        List<Duration> before = handles.stream().map(ProcessStats::cpuTime).toList();
+        Thread.sleep(IDLE_TIME);
         for (int i = 0; i < handles.size(); i++) {
-            Duration used = ProcessFigures.processorTime(handles.get(i)).minus(before.get(i));
+            Duration used = ProcessStats.cpuTime(handles.get(i)).minus(before.get(i));
             samples.add(
-                    StartMeasures.CPU, 100.0 * (double) used.toMillis() / (double) REST.toMillis());
-            ProcessFigures.residentMegabytes(handles.get(i))
-                    .ifPresent(size -> samples.add(StartMeasures.MEMORY, size));
+                    StartupBenchMetrics.CPU,
+                    100.0 * (double) used.toMillis() / (double) IDLE_TIME.toMillis());
+            ProcessStats.residentMegabytes(handles.get(i))
+                    .ifPresent(size -> samples.add(StartupBenchMetrics.MEMORY, size));
         }
     }
 
@@ -83,21 +90,22 @@ final class BenchStart extends Benchmark {
 
     /** Reads the network-wide timings from the first start, when all nodes started together. */
     private void readFirstStart(List<List<String>> logs) {
-        NodeLogFigures figures = new NodeLogFigures(logs);
-        samples.addAll(StartMeasures.COMMIT, figures.commits());
-        figures.mesh().ifPresent(mesh -> samples.add(StartMeasures.MESH, (double) mesh.toMillis()));
+        NodeLogTimings timings = new NodeLogTimings(logs);
+        samples.addAll(StartupBenchMetrics.COMMIT, timings.commits());
+        timings.mesh()
+                .ifPresent(mesh -> samples.add(StartupBenchMetrics.MESH, (double) mesh.toMillis()));
     }
 
     /** Reads the per-node timings from the upgrade, when one node started at a time while the others ran. */
     private void readUpgrade(List<List<String>> before, List<List<String>> after) {
-        NodeLogFigures figures =
-                new NodeLogFigures(
+        NodeLogTimings timings =
+                new NodeLogTimings(
                         IntStream.range(0, after.size())
                                 .mapToObj(i ->
                                         after.get(i)
                                                 .subList(before.get(i).size(), after.get(i).size()))
                                 .toList());
-        samples.addAll(StartMeasures.NODE_START, figures.starts());
-        samples.addAll(StartMeasures.HANDSHAKE, figures.handshakes());
+        samples.addAll(StartupBenchMetrics.NODE_START, timings.starts());
+        samples.addAll(StartupBenchMetrics.HANDSHAKE, timings.handshakes());
     }
 }

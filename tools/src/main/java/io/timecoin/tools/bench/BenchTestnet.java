@@ -1,15 +1,20 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Poller;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.timenet.container.ImageArchives;
 import io.timecoin.timenet.testnet.TestnetLayout;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.harness.Subprocess;
+import io.timecoin.tools.bench.metrics.BenchMetric;
+import io.timecoin.tools.bench.metrics.MetricTarget;
+import io.timecoin.tools.bench.metrics.Samples;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -31,10 +36,12 @@ import picocli.CommandLine.Option;
         description =
                 "Starts the time-testnet container with docker, and measures the time to its first final payment.")
 final class BenchTestnet extends Benchmark {
-    private static final Measure FIRST_PAYMENT =
-            new Measure("docker run to the first final payment", "s", Aim.atMost(8));
-    private static final Measure RESET = new Measure("reset of the chain", "s", Aim.none());
-    private static final Measure STOP = new Measure("docker stop", "s", Aim.none());
+    private static final BenchMetric FIRST_PAYMENT =
+            new BenchMetric("docker run to the first final payment", "s", MetricTarget.atMost(8));
+    private static final BenchMetric RESET =
+            new BenchMetric("reset of the chain", "s", MetricTarget.none());
+    private static final BenchMetric STOP =
+            new BenchMetric("docker stop", "s", MetricTarget.none());
 
     private static final String TOKEN = "token-of-the-benchmark";
 
@@ -49,17 +56,17 @@ final class BenchTestnet extends Benchmark {
             description = "A testnet image that Docker has. Default: one built from this checkout.")
     private Optional<String> image = Optional.empty();
 
-    BenchTestnet(Machine machine) {
-        super(machine);
+    BenchTestnet(CliContext context) {
+        super(context);
     }
 
     @Override
-    void measure(SeparateMachine apart) throws IOException, InterruptedException {
+    void measure(BenchSandbox sandbox) throws IOException, InterruptedException {
         int count = rounds.count();
         docker("version");
         String name = image.orElse(TestnetLayout.REPOSITORY + ":" + Version.NUMBER + "-bench");
         if (image.isEmpty()) {
-            Path archive = new ImageArchives(machine).build(ImageReference.parse(name), Map.of());
+            Path archive = new ImageArchives(context).build(ImageReference.parse(name), Map.of());
             docker("load", "--input", archive.toString());
         }
         try (HttpClient http =
@@ -90,7 +97,7 @@ final class BenchTestnet extends Benchmark {
                         name);
         try {
             URI control = URI.create("http://" + docker("port", container, port));
-            if (!Waiting.until(
+            if (!Poller.until(
                     START_TIMEOUT, () -> isOk(http, request(control, "/health").build()))) {
                 throw CommandException.failed(
                         "the container is not healthy: " + docker("logs", container));
@@ -142,7 +149,7 @@ final class BenchTestnet extends Benchmark {
         try {
             return String.join(
                     "\n",
-                    ChildProgram.run(
+                    Subprocess.run(
                             Stream.concat(Stream.of("docker"), Stream.of(arguments)).toList()));
         } catch (IOException e) {
             throw CommandException.failed("this benchmark needs docker in PATH: " + e.getMessage());

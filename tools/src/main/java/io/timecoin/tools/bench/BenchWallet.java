@@ -1,7 +1,10 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.metrics.BenchMetric;
+import io.timecoin.tools.bench.metrics.MetricTarget;
 import io.timecoin.wallet.Wallet;
 import java.util.Map;
 import java.util.Objects;
@@ -26,26 +29,26 @@ final class BenchWallet extends Benchmark {
             description = "Addresses at the full size. Default: ${DEFAULT-VALUE}.")
     private int addresses = 10_000;
 
-    BenchWallet(Machine machine) {
-        super(machine);
+    BenchWallet(CliContext context) {
+        super(context);
     }
 
     @Override
-    void measure(SeparateMachine apart) throws Exception {
+    void measure(BenchSandbox sandbox) throws Exception {
         if (addresses < FRACTION || addresses > Math.min(coins, Wallet.MAX_ADDRESSES)) {
             throw CommandException.badInput(
                     "--addresses must be from %d to %d, and no more than --coins"
                             .formatted(FRACTION, Wallet.MAX_ADDRESSES));
         }
         try {
-            apart.up();
+            sandbox.up();
             Map<String, WalletRound.Cost> small =
-                    new WalletRound(apart, coins / FRACTION, addresses / FRACTION).run();
-            Map<String, WalletRound.Cost> full = new WalletRound(apart, coins, addresses).run();
+                    new WalletRound(sandbox, coins / FRACTION, addresses / FRACTION).run();
+            Map<String, WalletRound.Cost> full = new WalletRound(sandbox, coins, addresses).run();
             small.forEach((command, cost) ->
                     add(command, cost, Objects.requireNonNull(full.get(command))));
         } finally {
-            apart.down();
+            sandbox.down();
         }
     }
 
@@ -58,10 +61,17 @@ final class BenchWallet extends Benchmark {
 
     private void add(String title, String unit, double small, double full) {
         samples.add(
-                new Measure("%s, %d coins".formatted(title, coins / FRACTION), unit, Aim.none()),
+                new BenchMetric(
+                        "%s, %d coins".formatted(title, coins / FRACTION),
+                        unit,
+                        MetricTarget.none()),
                 small);
-        samples.add(new Measure("%s, %d coins".formatted(title, coins), unit, Aim.none()), full);
         samples.add(
-                new Measure(title + ", growth", Measure.TIMES, Aim.atMost(FRACTION)), full / small);
+                new BenchMetric("%s, %d coins".formatted(title, coins), unit, MetricTarget.none()),
+                full);
+        samples.add(
+                new BenchMetric(
+                        title + ", growth", BenchMetric.TIMES, MetricTarget.atMost(FRACTION)),
+                full / small);
     }
 }

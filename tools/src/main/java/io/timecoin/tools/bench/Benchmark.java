@@ -4,18 +4,20 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.metrics.Samples;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
-/** Base class of the commands that take samples on a {@link SeparateMachine} and print the results. */
+/** Base class of the commands that take samples on a {@link BenchSandbox} and print the results. */
 abstract class Benchmark implements Callable<Integer> {
     static final String IMAGE = "time-node:" + Version.NUMBER;
 
     /** The same build under another tag, to upgrade to. */
     static final String NEXT_IMAGE = IMAGE + "-next";
 
-    final Machine machine;
+    final CliContext context;
     final Samples samples = new Samples();
 
     @Option(
@@ -23,8 +25,8 @@ abstract class Benchmark implements Callable<Integer> {
             description = "text or json.")
     private Format format = Format.TEXT;
 
-    Benchmark(Machine machine) {
-        this.machine = machine;
+    Benchmark(CliContext context) {
+        this.context = context;
     }
 
     /** The option of benchmarks that run several rounds. */
@@ -41,18 +43,18 @@ abstract class Benchmark implements Callable<Integer> {
     }
 
     /** Checks the options first, then takes the samples. */
-    abstract void measure(SeparateMachine apart) throws Exception;
+    abstract void measure(BenchSandbox sandbox) throws Exception;
 
     @Override
     public final Integer call() throws Exception {
-        try (SeparateMachine apart = SeparateMachine.of(machine)) {
-            measure(apart);
+        try (BenchSandbox sandbox = BenchSandbox.of(context)) {
+            measure(sandbox);
         }
-        samples.print(format, machine.terminal());
+        samples.print(format, context.terminal());
         return ExitCode.OK.number();
     }
 
     final void announce(int round, int rounds) {
-        machine.terminal().say("round " + round + " of " + rounds);
+        context.terminal().printErr("round " + round + " of " + rounds);
     }
 }

@@ -1,8 +1,13 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Image;
+import io.timecoin.tools.bench.harness.UnsupervisedNetwork;
+import io.timecoin.tools.bench.load.GarbageFlood;
+import io.timecoin.tools.bench.metrics.NodeBenchMetrics;
+import io.timecoin.tools.bench.metrics.NodeLogTimings;
+import io.timecoin.tools.bench.metrics.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,40 +21,41 @@ import java.util.stream.IntStream;
  *
  * @param folder the directory for the nodes' files; created if missing
  */
-record FloodRound(Machine machine, Image image, Path folder, Samples samples) {
+record FloodRound(CliContext context, Image image, Path folder, Samples samples) {
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration TURN = Duration.ofSeconds(12);
-    private static final int TURNS = 4;
+    private static final Duration PERIOD = Duration.ofSeconds(12);
+    private static final int PERIODS = 4;
 
     void run() throws IOException, InterruptedException {
         List<Double> calm = new ArrayList<>();
         List<Double> flooded = new ArrayList<>();
-        try (BareNetwork network = BareNetwork.start(machine, image, folder, BLOCK_INTERVAL)) {
+        try (UnsupervisedNetwork network =
+                UnsupervisedNetwork.start(context, image, folder, BLOCK_INTERVAL)) {
             commits(network);
-            for (int i = 0; i < TURNS; i++) {
+            for (int i = 0; i < PERIODS; i++) {
                 calm.addAll(commits(network));
                 try (GarbageFlood flood = GarbageFlood.start(network.firstPort())) {
                     flooded.addAll(commits(network));
-                    samples.add(NodeMeasures.FLOOD, flood.megabytesPerSecond());
+                    samples.add(NodeBenchMetrics.FLOOD, flood.megabytesPerSecond());
                 }
             }
         }
         if (calm.isEmpty() || flooded.isEmpty()) {
             throw CommandException.failed("benchmark aborted: its network decided no blocks");
         }
-        samples.add(NodeMeasures.CALM_COMMIT, Samples.median(calm));
-        samples.add(NodeMeasures.FLOODED_COMMIT, Samples.median(flooded));
+        samples.add(NodeBenchMetrics.BASELINE_COMMIT, Samples.median(calm));
+        samples.add(NodeBenchMetrics.FLOODED_COMMIT, Samples.median(flooded));
         samples.add(
-                NodeMeasures.FLOOD_SLOWS,
+                NodeBenchMetrics.FLOOD_SLOWDOWN,
                 100 * (Samples.median(flooded) / Samples.median(calm) - 1));
     }
 
     /** Waits for one period and returns all nodes' commit times in it, in milliseconds. */
-    private static List<Double> commits(BareNetwork network) throws InterruptedException {
+    private static List<Double> commits(UnsupervisedNetwork network) throws InterruptedException {
         List<List<String>> before = network.logs();
-        Thread.sleep(TURN);
+        Thread.sleep(PERIOD);
         List<List<String>> after = network.logs();
-        return new NodeLogFigures(
+        return new NodeLogTimings(
                         IntStream.range(0, after.size())
                                 .mapToObj(i ->
                                         after.get(i)

@@ -1,8 +1,8 @@
 package io.timecoin.tools.bench;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
-import io.timecoin.node.app.BadConfiguration;
-import io.timecoin.node.app.KeyFile;
+import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.KeyFile;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
@@ -16,7 +16,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
@@ -71,13 +71,13 @@ public final class ForgeChain {
     }
 
     /** Writes the genesis, the keys and the chain. */
-    public static void main(String[] arguments) throws IOException, BadConfiguration {
+    public static void main(String[] arguments) throws IOException, ConfigException {
         AmazonCorrettoCryptoProvider.install();
         int blocks = Integer.parseInt(arguments[1]);
         new ForgeChain(Path.of(arguments[0]), blocks).write(blocks);
     }
 
-    private void write(int blocks) throws IOException, BadConfiguration {
+    private void write(int blocks) throws IOException, ConfigException {
         Files.writeString(folder.resolve("genesis.json"), genesis.toJson());
         KeyFile.create(folder.resolve("member.pem"), seed("masternode 0"));
         KeyFile.create(folder.resolve("observer.pem"), seed("observer"));

@@ -1,7 +1,11 @@
 package io.timecoin.tools.bench;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Image;
+import io.timecoin.tools.bench.harness.UnsupervisedNetwork;
+import io.timecoin.tools.bench.metrics.NodeBenchMetrics;
+import io.timecoin.tools.bench.metrics.ProcessStats;
+import io.timecoin.tools.bench.metrics.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +16,7 @@ import java.util.List;
  *
  * @param folder the directory for their files; created if missing
  */
-record IdleRound(Machine machine, Image image, Path folder, Samples samples) {
+record IdleRound(CliContext context, Image image, Path folder, Samples samples) {
     /** The mainnet interval, so that no slot opens during the measurement. */
     private static final Duration BLOCK_INTERVAL = Duration.ofMinutes(10);
 
@@ -20,25 +24,26 @@ record IdleRound(Machine machine, Image image, Path folder, Samples samples) {
     private static final Duration SETTLE = Duration.ofSeconds(20);
 
     /** Long enough for two pings to each peer. */
-    private static final Duration REST = Duration.ofSeconds(60);
+    private static final Duration IDLE_TIME = Duration.ofSeconds(60);
 
     void run() throws IOException, InterruptedException {
-        try (BareNetwork network = BareNetwork.start(machine, image, folder, BLOCK_INTERVAL)) {
+        try (UnsupervisedNetwork network =
+                UnsupervisedNetwork.start(context, image, folder, BLOCK_INTERVAL)) {
             Thread.sleep(SETTLE);
-            List<Duration> before = used(network);
-            Thread.sleep(REST);
-            List<Duration> after = used(network);
+            List<Duration> before = cpuTimes(network);
+            Thread.sleep(IDLE_TIME);
+            List<Duration> after = cpuTimes(network);
             for (int i = 0; i < before.size(); i++) {
                 samples.add(
-                        NodeMeasures.IDLE,
+                        NodeBenchMetrics.IDLE,
                         100.0
                                 * (double) after.get(i).minus(before.get(i)).toMillis()
-                                / (double) REST.toMillis());
+                                / (double) IDLE_TIME.toMillis());
             }
         }
     }
 
-    private static List<Duration> used(BareNetwork network) {
-        return network.processes().stream().map(ProcessFigures::processorTime).toList();
+    private static List<Duration> cpuTimes(UnsupervisedNetwork network) {
+        return network.processes().stream().map(ProcessStats::cpuTime).toList();
     }
 }

@@ -2,8 +2,10 @@ package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.operator.platform.MetricsText;
-import io.timecoin.timenet.command.PlaceOption;
+import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.kubernetes.ClusterOperator;
+import io.timecoin.tools.bench.metrics.RolloutBenchMetrics;
+import io.timecoin.tools.bench.metrics.Samples;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
@@ -14,12 +16,12 @@ import java.util.regex.Pattern;
  * Measures a cluster's operator through its own metrics. It sleeps for fixed times because it measures idle periods, in
  * which there is no event to wait for.
  */
-record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples samples) {
+record OperatorBench(ClusterOperator operator, PlatformOption.Kind place, Samples samples) {
     /** Skips the ten seconds in which the operator still notifies the nodes of the completed rollout. */
-    private static final Duration UNTIL_REST = Duration.ofSeconds(20);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(20);
 
     /** Covers six status updates of an advancing chain, and twelve reconciles. */
-    private static final Duration AT_REST = Duration.ofMinutes(1);
+    private static final Duration IDLE_TIME = Duration.ofMinutes(1);
 
     /** The operator opens its port last, after everything else has started. */
     private static final Pattern LISTENING =
@@ -36,25 +38,26 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
     private static final double BYTES_PER_MB = 1e6;
 
     void measure() throws InterruptedException {
-        Thread.sleep(UNTIL_REST);
+        Thread.sleep(SETTLE_TIME);
         MetricsText before = new MetricsText(operator.metrics());
-        Thread.sleep(AT_REST);
-        addRest(before, new MetricsText(operator.metrics()));
+        Thread.sleep(IDLE_TIME);
+        addIdleSamples(before, new MetricsText(operator.metrics()));
         measureStart();
     }
 
-    private void addRest(MetricsText before, MetricsText after) {
+    private void addIdleSamples(MetricsText before, MetricsText after) {
         double seconds =
                 after.value("process_uptime_seconds") - before.value("process_uptime_seconds");
         double cpu =
                 after.value("process_cpu_time_ns_total")
                         - before.value("process_cpu_time_ns_total");
         samples.add(
-                RolloutMeasures.OPERATOR_MEMORY,
+                RolloutBenchMetrics.OPERATOR_MEMORY,
                 after.value("process_resident_memory_bytes") / BYTES_PER_MB);
-        samples.add(RolloutMeasures.OPERATOR_CPU, 100 * cpu / NANOS_PER_SECOND / seconds);
-        samples.add(RolloutMeasures.OPERATOR_WRITES, writes(after) - writes(before));
-        samples.add(RolloutMeasures.OPERATOR_HEIGHTS, statusWrites(after) - statusWrites(before));
+        samples.add(RolloutBenchMetrics.OPERATOR_CPU, 100 * cpu / NANOS_PER_SECOND / seconds);
+        samples.add(RolloutBenchMetrics.OPERATOR_WRITES, writes(after) - writes(before));
+        samples.add(
+                RolloutBenchMetrics.OPERATOR_HEIGHTS, statusWrites(after) - statusWrites(before));
     }
 
     /** Measures startup, except on a shared cluster, whose operator must not be restarted. */
@@ -62,7 +65,7 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
         switch (place) {
             case KIND, SOURCE ->
                     samples.add(
-                            RolloutMeasures.OPERATOR_START,
+                            RolloutBenchMetrics.OPERATOR_START,
                             secondsToReady(operator.restartFollower()));
             case LOCAL, CURRENT -> {}
         }
@@ -75,7 +78,7 @@ record OperatorBench(ClusterOperator operator, PlaceOption.Kind place, Samples s
             throw CommandException.failed("the operator's log does not show when it was ready");
         }
         return Instant.parse(listening.group(1)).toEpochMilli() / MILLIS_PER_SECOND
-                - new MetricsText(started.meters()).value("process_start_time_seconds");
+                - new MetricsText(started.metricsText()).value("process_start_time_seconds");
     }
 
     /** Counts API server writes so far, excluding network status updates and the leader Lease. */

@@ -9,7 +9,7 @@ import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Observed;
+import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.plan.WaveLimits;
 import java.time.Instant;
@@ -56,7 +56,7 @@ final class PlannerBench {
                 IntStream.range(0, MASTERNODES)
                         .mapToObj(i -> masternode(name(i), "zone-" + i % ZONES, peers))
                         .toList();
-        return Network.of(new Observed(masternodes, NOW), NOW);
+        return Network.of(new Observation(masternodes, NOW), NOW);
     }
 
     private static String name(int number) {

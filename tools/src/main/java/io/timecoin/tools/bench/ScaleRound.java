@@ -1,13 +1,18 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.NetworkFolder;
-import io.timecoin.cli.machine.PortBlock;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
-import io.timecoin.timenet.local.SupervisorProcess;
+import io.timecoin.timenet.local.process.SupervisorProcess;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.metrics.BenchMetric;
+import io.timecoin.tools.bench.metrics.MetricTarget;
+import io.timecoin.tools.bench.metrics.ProcessStats;
+import io.timecoin.tools.bench.metrics.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,14 +47,14 @@ final class ScaleRound {
     /** The heartbeat interval, and how long the processes are frozen. */
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private final SeparateMachine apart;
+    private final BenchSandbox sandbox;
     private final int size;
     private final Samples samples;
     private final PortBlock ports;
     private final Instant genesis;
 
-    ScaleRound(SeparateMachine apart, int size, Samples samples) {
-        this.apart = apart;
+    ScaleRound(BenchSandbox sandbox, int size, Samples samples) {
+        this.sandbox = sandbox;
         this.size = size;
         this.samples = samples;
         this.ports = PortBlock.anyFree(size);
@@ -73,7 +78,7 @@ final class ScaleRound {
     }
 
     private void start() throws IOException {
-        Path file = Files.writeString(apart.folder().resolve("scale.yaml"), manifest());
+        Path file = Files.writeString(sandbox.folder().resolve("scale.yaml"), manifest());
         long start = System.nanoTime();
         List<NodeStatus> statuses =
                 runUntilAll(
@@ -85,13 +90,13 @@ final class ScaleRound {
                         "--port-base=" + ports.base());
         add("full mesh and three blocks", "s", Samples.secondsSince(start));
         long begun = statuses.stream().mapToLong(status -> status.handshakes().begun()).sum();
-        add("handshakes for each pair", Measure.TIMES, (double) begun / (size * (size - 1)));
+        add("handshakes for each pair", BenchMetric.TIMES, (double) begun / (size * (size - 1)));
     }
 
     /** Times an upgrade until all nodes are ready, without the final gate, whose wait does not depend on size. */
     private void upgrade() throws IOException, InterruptedException {
         // An upgrade during the first rollout would replace that one.
-        apart.seconds("up");
+        sandbox.seconds("up");
         long start = System.nanoTime();
         runUntilAll(
                 status ->
@@ -105,7 +110,7 @@ final class ScaleRound {
     /** Runs a command until the condition holds for every node; the network continues without the command. */
     private List<NodeStatus> runUntilAll(Predicate<NodeStatus> condition, String... arguments)
             throws IOException {
-        Process command = apart.start(arguments);
+        Process command = sandbox.start(arguments);
         try {
             return awaitAll(condition, () -> !command.isAlive() && command.exitValue() != 0);
         } finally {
@@ -124,7 +129,7 @@ final class ScaleRound {
         long used = cpuTime(all).minus(before).toMillis();
         add("idle CPU with the supervisor, of one core", "%", 100.0 * used / MINUTE.toMillis());
         for (ProcessHandle node : nodes()) {
-            ProcessFigures.residentMegabytes(node)
+            ProcessStats.residentMegabytes(node)
                     .ifPresent(megabytes -> samples.add(measure("idle memory", "MB"), megabytes));
         }
     }
@@ -157,8 +162,8 @@ final class ScaleRound {
     /** Polls one node at a time, to add little load. */
     private List<NodeStatus> awaitAll(Predicate<NodeStatus> condition, BooleanSupplier hasFailed) {
         List<NodeStatus> met = new ArrayList<>();
-        try (NodeClient client = new NodeClient(apart.machine().clock())) {
-            Waiting.until(
+        try (NodeClient client = new NodeClient(sandbox.context().clock())) {
+            Poller.until(
                     TIMEOUT,
                     POLL_INTERVAL,
                     () -> {
@@ -172,8 +177,7 @@ final class ScaleRound {
                     });
         }
         if (met.size() < size) {
-            throw CommandException.failed(
-                    "benchmark aborted while waiting for gold-" + met.size());
+            throw CommandException.failed("benchmark aborted while waiting for gold-" + met.size());
         }
         return met;
     }
@@ -199,17 +203,19 @@ final class ScaleRound {
 
     /** Adds a sample and prints it immediately, because a round is long and a later part may fail. */
     private void add(String title, String unit, double value) {
-        Measure measure = measure(title, unit);
+        BenchMetric measure = measure(title, unit);
         samples.add(measure, value);
-        apart.machine().terminal().say("%s: %.2f %s".formatted(measure.title(), value, unit));
+        sandbox.context()
+                .terminal()
+                .printErr("%s: %.2f %s".formatted(measure.title(), value, unit));
     }
 
-    private Measure measure(String title, String unit) {
-        return new Measure(size + " masternodes: " + title, unit, Aim.none());
+    private BenchMetric measure(String title, String unit) {
+        return new BenchMetric(size + " masternodes: " + title, unit, MetricTarget.none());
     }
 
     private NetworkFolder network() {
-        return apart.machine().networks().existing(Optional.empty());
+        return sandbox.context().networks().existing(Optional.empty());
     }
 
     private List<ProcessHandle> nodes() {
@@ -217,12 +223,10 @@ final class ScaleRound {
     }
 
     private static Duration cpuTime(List<ProcessHandle> processes) {
-        return processes.stream()
-                .map(ProcessFigures::processorTime)
-                .reduce(Duration.ZERO, Duration::plus);
+        return processes.stream().map(ProcessStats::cpuTime).reduce(Duration.ZERO, Duration::plus);
     }
 
     private Instant now() {
-        return apart.machine().clock().instant();
+        return sandbox.context().clock().instant();
     }
 }

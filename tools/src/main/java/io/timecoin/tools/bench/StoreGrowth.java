@@ -15,7 +15,7 @@ import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -150,7 +150,7 @@ public final class StoreGrowth {
 
     private Utxo anyCoin() {
         Collections.swap(coins, random.nextInt(coins.size()), coins.size() - 1);
-        return store.money().find(coins.removeLast()).orElseThrow();
+        return store.ledger().find(coins.removeLast()).orElseThrow();
     }
 
     private double block(int stored) {

@@ -1,13 +1,17 @@
 package io.timecoin.tools.bench;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.Waiting;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.PortBlock;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.timenet.image.Image;
+import io.timecoin.tools.bench.harness.UnsupervisedNodes;
+import io.timecoin.tools.bench.metrics.NodeBenchMetrics;
+import io.timecoin.tools.bench.metrics.ProcessStats;
+import io.timecoin.tools.bench.metrics.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,15 +25,15 @@ import java.util.function.BooleanSupplier;
  * @param folder the output of {@code ForgeChain}, with the serving node's data
  * @param blocks the length of the chain
  */
-record SyncRound(Machine machine, Image image, Path folder, int blocks, Samples samples) {
+record SyncRound(CliContext context, Image image, Path folder, int blocks, Samples samples) {
 
     /** Allows for a tenth of the target rate. */
     private static final Duration LIMIT = Duration.ofMinutes(6);
 
     void run() throws IOException {
         PortBlock ports = PortBlock.anyFree(2);
-        try (BareNodes nodes = new BareNodes(machine, image, folder);
-                NodeClient client = new NodeClient(machine.clock())) {
+        try (UnsupervisedNodes nodes = new UnsupervisedNodes(context, image, folder);
+                NodeClient client = new NodeClient(context.clock())) {
             nodes.start("member", ports.p2p(0), ports.rpc(0), List.of());
             Process fetching =
                     nodes.start("observer", ports.p2p(1), ports.rpc(1), List.of(ports.p2p(0)));
@@ -38,10 +42,10 @@ record SyncRound(Machine machine, Image image, Path folder, int blocks, Samples 
             long start = System.nanoTime();
             await(() -> height(client, ports) >= blocks, fetching);
             double seconds = Samples.secondsSince(start);
-            samples.add(NodeMeasures.SYNC, (blocks - first) / seconds);
+            samples.add(NodeBenchMetrics.SYNC, (blocks - first) / seconds);
             await(() -> isSynced(client, ports), fetching);
-            ProcessFigures.residentMegabytes(fetching.toHandle())
-                    .ifPresent(size -> samples.add(NodeMeasures.MEMORY, size));
+            ProcessStats.residentMegabytes(fetching.toHandle())
+                    .ifPresent(size -> samples.add(NodeBenchMetrics.MEMORY, size));
         } finally {
             StateFiles.deleteTree(folder.resolve("observer"));
         }
@@ -59,7 +63,7 @@ record SyncRound(Machine machine, Image image, Path folder, int blocks, Samples 
     }
 
     private static void await(BooleanSupplier condition, Process process) {
-        if (!Waiting.until(LIMIT, () -> !process.isAlive() || condition.getAsBoolean())
+        if (!Poller.until(LIMIT, () -> !process.isAlive() || condition.getAsBoolean())
                 || !process.isAlive()) {
             throw CommandException.failed(
                     "benchmark aborted: a node did not fetch its blocks within " + LIMIT);

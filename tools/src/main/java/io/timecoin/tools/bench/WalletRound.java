@@ -15,6 +15,9 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.timenet.local.LocalFunds;
+import io.timecoin.tools.bench.harness.BenchSandbox;
+import io.timecoin.tools.bench.metrics.ProcessStats;
+import io.timecoin.tools.bench.metrics.Samples;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.OwnedKey;
@@ -37,7 +40,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Funds a new wallet on a running network, times its commands as a user runs them, and checks their output. */
-record WalletRound(SeparateMachine apart, int coins, int addresses) {
+record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
     /** The value of each reward in units of 10^-8 TIME; its source coin also covers the fee. */
     private static final long REWARD = 1_000_000;
 
@@ -47,7 +50,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
     private static final int BATCH = 2_000;
 
     private static final int SENDERS = 16;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL = Duration.ofMillis(50);
     private static final String PASSPHRASE = "only for a benchmark";
     private static final JsonMapper JSON = new JsonMapper();
@@ -59,7 +62,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
     Map<String, Cost> run() throws Exception {
         LocalFunds funds =
                 new LocalFunds(
-                        apart.machine(), apart.machine().networks().existing(Optional.empty()));
+                        sandbox.context(), sandbox.context().networks().existing(Optional.empty()));
         Mnemonic phrase = Mnemonic.generate();
         Address treasury;
         try (Funds.Hold _ = funds.lock();
@@ -90,7 +93,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
                         treasury.toString(),
                         "all",
                         "--timeout",
-                        "" + PATIENCE.toSeconds()));
+                        "" + TIMEOUT.toSeconds()));
         measure(input, "wallet", "balance", "-o", "json");
         require(
                 "coins after the sweep",
@@ -110,7 +113,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
         Hash chain = treasury.genesis().hash();
         try (ExecutorService senders = Executors.newFixedThreadPool(SENDERS)) {
             for (int paid = 0; paid < coins; paid += BATCH) {
-                apart.machine().terminal().say("paying rewards: " + paid + " of " + coins);
+                sandbox.context().terminal().printErr("paying rewards: " + paid + " of " + coins);
                 int count = Math.min(BATCH, coins - paid);
                 PendingSpend split = treasury.prepare(Collections.nCopies(count, from), SOURCE);
                 submit(treasury.node(), split.transaction());
@@ -145,7 +148,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
 
     private static Hash submit(RpcClient node, Transaction transaction)
             throws RpcException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return node.call(Calls.send(transaction));
@@ -160,14 +163,14 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
 
     private static void awaitBlock(RpcClient node, Hash txid)
             throws RpcException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (node.call(Calls.mempool()).contains(txid)) {
             if (System.nanoTime() - deadline >= 0) {
                 throw CommandException.failed(
                         "benchmark aborted: "
                                 + txid
                                 + " is not in a block after "
-                                + PATIENCE.toSeconds()
+                                + TIMEOUT.toSeconds()
                                 + " s");
             }
             Thread.sleep(POLL);
@@ -176,14 +179,15 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
 
     private Cost measure(Path input, String... arguments) throws IOException, InterruptedException {
         String name = "time-cli " + String.join(" ", arguments);
-        apart.machine().terminal().say(name);
+        sandbox.context().terminal().printErr(name);
         ProcessBuilder command =
-                new ProcessBuilder(apart.machine().requireCheckout().resolve("time-cli").toString())
+                new ProcessBuilder(
+                                sandbox.context().requireCheckout().resolve("time-cli").toString())
                         .redirectInput(input.toFile())
                         .redirectOutput(file("output").toFile())
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
         command.command().addAll(List.of(arguments));
-        command.environment().putAll(apart.machine().directories().asEnvironment());
+        command.environment().putAll(sandbox.context().directories().asEnvironment());
         command.environment().put("TIME_WALLET", file("wallet").toString());
         command.environment().put("TIME_WALLET_PASSPHRASE", PASSPHRASE);
         long start = System.nanoTime();
@@ -194,7 +198,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
                 peak =
                         Math.max(
                                 peak,
-                                ProcessFigures.residentMegabytes(process.toHandle()).orElse(0.0));
+                                ProcessStats.residentMegabytes(process.toHandle()).orElse(0.0));
             } catch (IOException e) {
                 // The /proc entry disappears when the process exits.
                 if (!process.waitFor(Duration.ofSeconds(1))) {
@@ -209,7 +213,7 @@ record WalletRound(SeparateMachine apart, int coins, int addresses) {
     }
 
     private Path file(String name) {
-        return apart.folder().resolve(name + "-" + coins);
+        return sandbox.folder().resolve(name + "-" + coins);
     }
 
     private static void require(String what, int found, int expected) {

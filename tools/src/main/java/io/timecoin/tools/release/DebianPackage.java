@@ -1,6 +1,6 @@
 package io.timecoin.tools.release;
 
-import io.timecoin.timenet.image.Processor;
+import io.timecoin.timenet.image.Architecture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,7 +30,7 @@ record DebianPackage(Path host, String version, Instant time, Consumer<String> w
 
     private static final int FILE = 0644;
 
-    void write(Path archive, Processor processor, Path file) throws IOException {
+    void write(Path archive, Architecture architecture, Path file) throws IOException {
         Mapper[] belowUsr = {new PermMapper(0, 0, "root", "root", SAME_MODE, SAME_MODE, 1, "/usr")};
         List<DataProducer> data =
                 List.of(
@@ -42,7 +42,7 @@ record DebianPackage(Path host, String version, Instant time, Consumer<String> w
         maker.setControl(host.resolve("debian").toFile());
         maker.setResolver(
                 new MapVariableResolver(
-                        Map.of("version", version, "architecture", processor.label())));
+                        Map.of("version", version, "architecture", architecture.label())));
         maker.setOutputTimestampMs(time.toEpochMilli());
         try {
             maker.createDeb(Compression.GZIP);

@@ -86,14 +86,14 @@ record OperatorFiles(Path root, String version, Optional<String> registry) {
                 : Optional.empty();
     }
 
-    private SortedMap<String, Packed> chart() throws IOException {
+    private SortedMap<String, PackageEntry> chart() throws IOException {
         Path chart = root.resolve("manifests/chart");
-        SortedMap<String, Packed> files = new TreeMap<>();
-        Packed.add(files, "", chart);
+        SortedMap<String, PackageEntry> files = new TreeMap<>();
+        PackageEntry.add(files, "", chart);
         if (registry.isPresent()) {
             ObjectNode values = (ObjectNode) YAML.readTree(chart.resolve("values.yaml").toFile());
             values.withObject("/image").put("registry", registry.get());
-            files.put("values.yaml", new Packed.Text(YAML.writeValueAsString(values)));
+            files.put("values.yaml", new PackageEntry.Text(YAML.writeValueAsString(values)));
         }
         return files;
     }

@@ -1,6 +1,6 @@
 package io.timecoin.tools.release;
 
-import io.timecoin.timenet.image.Processor;
+import io.timecoin.timenet.image.Architecture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -14,5 +14,5 @@ interface Packager {
      * @param runtimes the Java runtime to bundle for each architecture
      * @param time the timestamp of all files
      */
-    void write(Path folder, Map<Processor, Path> runtimes, Instant time) throws IOException;
+    void write(Path folder, Map<Architecture, Path> runtimes, Instant time) throws IOException;
 }

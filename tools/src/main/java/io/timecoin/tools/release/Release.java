@@ -1,6 +1,6 @@
 package io.timecoin.tools.release;
 
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.FailureHandler;
 import picocli.CommandLine;
 
@@ -9,13 +9,13 @@ public final class Release {
     private Release() {}
 
     public static void main(String[] arguments) {
-        Machine machine = Machine.ofProcess();
-        System.exit(machine.terminal().execute(commandLine(machine), arguments));
+        CliContext context = CliContext.ofProcess();
+        System.exit(context.terminal().execute(commandLine(context), arguments));
     }
 
     /** Returns the command line for the given context. */
-    public static CommandLine commandLine(Machine machine) {
-        return new CommandLine(new ReleaseCommand(machine))
-                .setExecutionExceptionHandler(new FailureHandler(machine.terminal()));
+    public static CommandLine commandLine(CliContext context) {
+        return new CommandLine(new ReleaseCommand(context))
+                .setExecutionExceptionHandler(new FailureHandler(context.terminal()));
     }
 }

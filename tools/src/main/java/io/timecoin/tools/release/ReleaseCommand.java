@@ -3,13 +3,13 @@ package io.timecoin.tools.release;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Machine;
-import io.timecoin.cli.machine.StateFiles;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.container.ContainerBuild;
 import io.timecoin.timenet.container.JavaRuntime;
+import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.ImageStore;
-import io.timecoin.timenet.image.Processor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "Builds are reproducible for the same commit, JDK and base image."
         })
 final class ReleaseCommand implements Callable<Integer> {
-    private final Machine machine;
+    private final CliContext context;
     private final Packager packager;
 
     @Option(
@@ -87,27 +87,27 @@ final class ReleaseCommand implements Callable<Integer> {
                     "The Git tag being released. Refused unless it is v followed by the checkout's version.")
     private Optional<String> tag = Optional.empty();
 
-    ReleaseCommand(Machine machine) {
+    ReleaseCommand(CliContext context) {
         this(
-                machine,
-                (folder, runtimes, time) -> Packages.writeAll(machine, folder, runtimes, time));
+                context,
+                (folder, runtimes, time) -> HostPackages.writeAll(context, folder, runtimes, time));
     }
 
-    ReleaseCommand(Machine machine, Packager packager) {
-        this.machine = machine;
+    ReleaseCommand(CliContext context, Packager packager) {
+        this.context = context;
         this.packager = packager;
     }
 
     @Override
     public Integer call() throws IOException {
         tag.ifPresent(ReleaseCommand::requireVersion);
-        List<Processor> processors =
+        List<Architecture> processors =
                 platforms.isEmpty()
-                        ? List.of(Processor.here())
-                        : platforms.stream().map(Processor::parse).distinct().toList();
+                        ? List.of(Architecture.current())
+                        : platforms.stream().map(Architecture::parse).distinct().toList();
         Path target = output.toAbsolutePath().normalize();
         requireReplaceable(target);
-        Map<Processor, Path> givenJavas = givenJavas(processors);
+        Map<Architecture, Path> givenJavas = givenJavas(processors);
         if (!skipImages) {
             images().prepare(processors);
         }
@@ -121,23 +121,26 @@ final class ReleaseCommand implements Callable<Integer> {
         } finally {
             StateFiles.deleteTree(folder);
         }
-        machine.terminal()
+        context.terminal()
                 .print("wrote " + target + ": " + String.join(", ", StateFiles.names(target)));
         return ExitCode.OK.number();
     }
 
-    private void write(Path folder, List<Processor> processors, Map<Processor, Path> givenJavas)
+    private void write(
+            Path folder, List<Architecture> processors, Map<Architecture, Path> givenJavas)
             throws IOException {
-        Path root = machine.requireCheckout();
+        Path root = context.requireCheckout();
         Instant time = Distribution.releaseTime(root);
-        Map<Processor, Path> runtimes = new EnumMap<>(Processor.class);
-        for (Processor processor : processors) {
+        Map<Architecture, Path> runtimes = new EnumMap<>(Architecture.class);
+        for (Architecture architecture : processors) {
             runtimes.put(
-                    processor,
-                    givenJavas.containsKey(processor) ? givenJavas.get(processor) : linkedJava());
+                    architecture,
+                    givenJavas.containsKey(architecture)
+                            ? givenJavas.get(architecture)
+                            : linkedJava());
         }
         packager.write(folder, runtimes, time);
-        BuiltFiles.copy(root, folder, machine.terminal()::say);
+        MavenArtifacts.copy(root, folder, context.terminal()::printErr);
         new OperatorFiles(root, Version.NUMBER, registry).write(folder, time);
         if (!skipImages) {
             images().write(folder, processors, time);
@@ -145,8 +148,8 @@ final class ReleaseCommand implements Callable<Integer> {
         Checksums.write(folder);
     }
 
-    private Images images() {
-        return new Images(machine, Version.NUMBER, base, registry);
+    private ReleaseImages images() {
+        return new ReleaseImages(context, Version.NUMBER, base, registry);
     }
 
     /** Images are tagged with the version, so a mismatched Git tag would overwrite an earlier release's images. */
@@ -167,17 +170,17 @@ final class ReleaseCommand implements Callable<Integer> {
     }
 
     /** Matches each architecture to a {@code --java} runtime; only the host's architecture may lack one. */
-    private Map<Processor, Path> givenJavas(List<Processor> processors) {
-        Map<Processor, Path> given = new EnumMap<>(Processor.class);
-        for (Processor processor : processors) {
+    private Map<Architecture, Path> givenJavas(List<Architecture> processors) {
+        Map<Architecture, Path> given = new EnumMap<>(Architecture.class);
+        for (Architecture architecture : processors) {
             javas.stream()
-                    .filter(processor::runs)
+                    .filter(architecture::matchesJavaHome)
                     .findFirst()
-                    .ifPresent(java -> given.put(processor, java));
-            if (!given.containsKey(processor) && !processor.isThisMachine()) {
+                    .ifPresent(java -> given.put(architecture, java));
+            if (!given.containsKey(architecture) && !architecture.isThisMachine()) {
                 throw CommandException.badInput(
                         "packages for linux/%s need a Java runtime for that platform: pass its directory with --java"
-                                .formatted(processor.label()));
+                                .formatted(architecture.label()));
             }
         }
         return given;
@@ -185,8 +188,8 @@ final class ReleaseCommand implements Callable<Integer> {
 
     private Path linkedJava() throws IOException {
         return JavaRuntime.linkedIn(
-                        ImageStore.of(machine).root().resolve(".containers"),
-                        machine.terminal()::say)
+                        ImageStore.of(context).root().resolve(".containers"),
+                        context.terminal()::printErr)
                 .home();
     }
 }

@@ -24,13 +24,14 @@ record TarGz(Instant time) {
     private static final int FILE = 0644;
 
     /** Writes the archive. The prefix precedes every path, and is empty or ends with a slash. */
-    void write(OutputStream out, String prefix, SortedMap<String, Packed> tree) throws IOException {
+    void write(OutputStream out, String prefix, SortedMap<String, PackageEntry> tree)
+            throws IOException {
         GzipCompressorOutputStream zipped = new GzipCompressorOutputStream(out);
         TarArchiveOutputStream tar =
                 new TarArchiveOutputStream(zipped, StandardCharsets.UTF_8.name());
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
         Set<String> folders = new HashSet<>();
-        for (Map.Entry<String, Packed> entry : tree.entrySet()) {
+        for (Map.Entry<String, PackageEntry> entry : tree.entrySet()) {
             String path = prefix + entry.getKey();
             for (int slash = path.indexOf('/'); slash > 0; slash = path.indexOf('/', slash + 1)) {
                 if (folders.add(path.substring(0, slash + 1)) && slash > 1) {
@@ -45,22 +46,23 @@ record TarGz(Instant time) {
         zipped.finish();
     }
 
-    private void write(TarArchiveOutputStream tar, String path, Packed content) throws IOException {
+    private void write(TarArchiveOutputStream tar, String path, PackageEntry content)
+            throws IOException {
         switch (content) {
-            case Packed.Copy(Path source) -> {
+            case PackageEntry.Copy(Path source) -> {
                 TarArchiveEntry entry = new TarArchiveEntry(path);
                 entry.setSize(Files.size(source));
                 begin(tar, entry, Files.isExecutable(source) ? PROGRAM : FILE);
                 Files.copy(source, tar);
             }
-            case Packed.Text(String text) -> {
+            case PackageEntry.Text(String text) -> {
                 byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
                 TarArchiveEntry entry = new TarArchiveEntry(path);
                 entry.setSize(bytes.length);
                 begin(tar, entry, FILE);
                 tar.write(bytes);
             }
-            case Packed.Link(String target) -> {
+            case PackageEntry.Link(String target) -> {
                 TarArchiveEntry entry = new TarArchiveEntry(path, TarArchiveEntry.LF_SYMLINK);
                 entry.setLinkName(target);
                 begin(tar, entry, 0777);

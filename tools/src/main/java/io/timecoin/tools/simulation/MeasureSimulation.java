@@ -1,7 +1,12 @@
 package io.timecoin.tools.simulation;
 
-import io.timecoin.node.core.NodeEffect;
-import io.timecoin.node.core.NodeReport.BlockCommitted;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport.BlockCommitted;
+import io.timecoin.tools.simulation.check.Simulation;
+import io.timecoin.tools.simulation.network.VirtualNetwork;
+import io.timecoin.tools.simulation.network.VirtualNode;
+import io.timecoin.tools.simulation.scenario.LargeNetworkScenarios;
+import io.timecoin.tools.simulation.scenario.OutageScenarios;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -19,10 +24,10 @@ public final class MeasureSimulation {
     private static final int MASTERNODES = 4;
     private static final int HUNDRED = 100;
     private static final Duration TIME_OF_HUNDRED = VirtualNetwork.BLOCK_INTERVAL.multipliedBy(5);
-    private static final int CROWD = 64;
-    private static final Duration CROWD_TIME = Duration.ofSeconds(60);
+    private static final int LARGE_NETWORK = 64;
+    private static final Duration LARGE_NETWORK_TIME = Duration.ofSeconds(60);
     private static final Duration TIME = Duration.ofSeconds(60);
-    private static final int DEATHS = 5;
+    private static final int LEADER_CRASHES = 5;
     private static final double NANOS_PER_MILLI = 1e6;
 
     /** The latency ranges that have benchmark targets. */
@@ -59,7 +64,7 @@ public final class MeasureSimulation {
             print("takeover." + links, median(takeovers(links)));
         }
         print("missed.hundred", missedByAHundred());
-        print("speed.crowd", crowdSpeed());
+        print("speed.crowd", simulationSpeed());
     }
 
     private void print(String name, double value) {
@@ -80,7 +85,7 @@ public final class MeasureSimulation {
         List<Double> commits = new ArrayList<>();
         VirtualNetwork network = running(links, commits);
         List<Double> takeovers = new ArrayList<>();
-        for (int i = 0; i < DEATHS; i++) {
+        for (int i = 0; i < LEADER_CRASHES; i++) {
             long next = network.due() + 1;
             Instant slot = network.genesis().slotTime(next);
             network.run(Duration.between(network.now(), slot).minusMillis(100));
@@ -97,15 +102,15 @@ public final class MeasureSimulation {
 
     private VirtualNetwork running(Links links, List<Double> commits) {
         VirtualNetwork network =
-                Outages.running(
-                        new Simulation(seed, List.of((_, effect) -> keep(effect, commits))),
+                OutageScenarios.running(
+                        new Simulation(seed, List.of((_, effect) -> recordCommit(effect, commits))),
                         MASTERNODES);
         network.conditions().latency(links.least, links.most);
         network.run(VirtualNetwork.BLOCK_INTERVAL);
         return network;
     }
 
-    private static void keep(NodeEffect effect, List<Double> commits) {
+    private static void recordCommit(NodeEffect effect, List<Double> commits) {
         if (effect instanceof BlockCommitted block) {
             commits.add((double) block.afterSlot().toNanos() / NANOS_PER_MILLI);
         }
@@ -113,7 +118,8 @@ public final class MeasureSimulation {
 
     private double missedByAHundred() {
         VirtualNetwork network =
-                Crowds.live(new Simulation(seed, List.of()), HUNDRED, TIME_OF_HUNDRED);
+                LargeNetworkScenarios.runOnSchedule(
+                        new Simulation(seed, List.of()), HUNDRED, TIME_OF_HUNDRED);
         return network.nodes().stream()
                 .mapToLong(node -> node.status().chain().missedSlots())
                 .max()
@@ -121,11 +127,12 @@ public final class MeasureSimulation {
     }
 
     /** Returns simulated seconds per CPU second, which is independent of other load on the machine. */
-    private double crowdSpeed() {
+    private double simulationSpeed() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long start = threads.getCurrentThreadCpuTime();
-        Crowds.live(new Simulation(seed, List.of()), CROWD, CROWD_TIME);
-        return (double) CROWD_TIME.toNanos() / (threads.getCurrentThreadCpuTime() - start);
+        LargeNetworkScenarios.runOnSchedule(
+                new Simulation(seed, List.of()), LARGE_NETWORK, LARGE_NETWORK_TIME);
+        return (double) LARGE_NETWORK_TIME.toNanos() / (threads.getCurrentThreadCpuTime() - start);
     }
 
     private static double median(List<Double> values) {

@@ -4,6 +4,9 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.tools.simulation.actor.Spender;
+import io.timecoin.tools.simulation.network.Violation;
+import io.timecoin.tools.simulation.network.VirtualNetwork;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 

@@ -1,6 +1,10 @@
 package io.timecoin.tools.simulation;
 
 import io.timecoin.api.text.CheckedOutput;
+import io.timecoin.tools.simulation.check.Simulation;
+import io.timecoin.tools.simulation.check.TracePrinter;
+import io.timecoin.tools.simulation.network.Violation;
+import io.timecoin.tools.simulation.scenario.Scenario;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Arrays;
@@ -21,10 +25,10 @@ public final class Simulate {
                             Arrays.stream(Scenario.values()).map(Scenario::commandName).toList());
 
     /** Exit code of a run that found a violation. */
-    private static final int VIOLATED = 1;
+    private static final int EXIT_VIOLATION = 1;
 
     /** Exit code of a usage error. */
-    private static final int MISUSED = 2;
+    private static final int EXIT_USAGE = 2;
 
     private final SimulateOptions options;
     private final PrintStream out;
@@ -48,7 +52,7 @@ public final class Simulate {
         Optional<SimulateOptions> options = SimulateOptions.parse(List.of(arguments));
         if (options.isEmpty()) {
             out.println(USAGE);
-            return MISUSED;
+            return EXIT_USAGE;
         }
         return new Simulate(options.get(), out).run();
     }
@@ -59,25 +63,25 @@ public final class Simulate {
         List<Scenario> scenarios = options.scenarios();
         do {
             for (Scenario scenario : scenarios) {
-                once(scenario, seed);
+                runOnce(scenario, seed);
             }
             seed++;
             scenarios = scenarios.stream().filter(scenario -> !scenario.isLarge()).toList();
         } while (!scenarios.isEmpty()
                 && Duration.ofNanos(System.nanoTime() - start).compareTo(options.time()) < 0);
         out.printf("%,d runs, %,d commits, %,d violations%n", runs, commits, violations);
-        return violations == 0 ? 0 : VIOLATED;
+        return violations == 0 ? 0 : EXIT_VIOLATION;
     }
 
-    private void once(Scenario scenario, long seed) {
+    private void runOnce(Scenario scenario, long seed) {
         Simulation simulation =
-                new Simulation(seed, options.trace() ? List.of(new Trace(out)) : List.of());
+                new Simulation(seed, options.trace() ? List.of(new TracePrinter(out)) : List.of());
         runs++;
         try {
             scenario.run(simulation);
         } catch (Violation | RuntimeException found) {
             violations++;
-            out.println(sentence(scenario, seed, found));
+            out.println(describeFailure(scenario, seed, found));
             if (options.trace()) {
                 found.printStackTrace(out);
             }
@@ -86,7 +90,7 @@ public final class Simulate {
     }
 
     /** Describes a failed run, with the command that reproduces it. */
-    static String sentence(Scenario scenario, long seed, Throwable found) {
+    public static String describeFailure(Scenario scenario, long seed, Throwable found) {
         return "%s with seed %d: %s; repeat it with ./timenet sim --seed %d --scenario %s --trace"
                 .formatted(
                         scenario.commandName(),

@@ -1,5 +1,6 @@
 package io.timecoin.tools.simulation;
 
+import io.timecoin.tools.simulation.scenario.Scenario;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;

@@ -2,18 +2,18 @@ package io.timecoin.tools.simulation;
 
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.core.Act;
-import io.timecoin.node.core.NodeEffect;
-import io.timecoin.node.core.NodeEvent;
-import io.timecoin.node.core.NodeTimer;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeTimer;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
-import io.timecoin.node.peers.ConfiguredPeer;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.PeerEvent;
+import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.status.Seats;
 import io.timecoin.node.wire.ConnectionMessage;
 import io.timecoin.node.wire.Encoding;
@@ -22,8 +22,13 @@ import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.MasternodeMessage;
 import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.MessageCodec;
 import io.timecoin.node.wire.PassOn;
+import io.timecoin.node.wire.codec.MessageCodec;
+import io.timecoin.tools.simulation.network.NetworkObserver;
+import io.timecoin.tools.simulation.network.Timescale;
+import io.timecoin.tools.simulation.network.Violation;
+import io.timecoin.tools.simulation.network.VirtualNetwork;
+import io.timecoin.tools.simulation.network.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,7 +100,7 @@ public final class StandbyCosts implements NetworkObserver {
     private StandbyCosts(int voterCount, int standbyCount) {
         network = new VirtualNetwork(voterCount, MINUTE, 1, this, AdmissionRule.FREE, List.of());
         voters = network.nodes();
-        network.nodes().forEach(node -> node.setup().configure(Timescale.USUAL.settings()));
+        network.nodes().forEach(node -> node.config().configure(Timescale.DEFAULT.settings()));
         standbys =
                 IntStream.range(0, standbyCount)
                         .mapToObj(i -> network.add(network.keys().signer("standby " + i)))
@@ -161,7 +166,7 @@ public final class StandbyCosts implements NetworkObserver {
                         before.departing(),
                         before.unseated());
         standbys.forEach(node -> node.disk().restore(voters.getFirst().disk()));
-        network.nodes().forEach(node -> node.disk().assume(after));
+        network.nodes().forEach(node -> node.disk().overrideMembership(after));
     }
 
     private void start() {
@@ -169,7 +174,7 @@ public final class StandbyCosts implements NetworkObserver {
         network.run(MINUTE.dividedBy(10));
 
         for (VirtualNode node : network.nodes()) {
-            node.setup().onSignatureCheck(() -> add(node, current, Unit.SIGNATURE_CHECKS, 1));
+            node.config().onSignatureCheck(() -> add(node, current, Unit.SIGNATURE_CHECKS, 1));
         }
         voters.forEach(node -> node.start(peers(voters)));
         for (int i = 0; i < standbys.size(); i++) {
@@ -207,7 +212,7 @@ public final class StandbyCosts implements NetworkObserver {
     }
 
     @Override
-    public void taking(VirtualNode node, NodeEvent event) {
+    public void beforeEvent(VirtualNode node, NodeEvent event) {
         current = Purpose.BLOCK;
         if (event instanceof NodeEvent.Peers(PeerEvent.MessageReceived(_, Message message))
                 && isCounting) {
@@ -223,7 +228,8 @@ public final class StandbyCosts implements NetworkObserver {
     @Override
     public void performed(VirtualNode node, NodeEffect effect) {
 
-        if (effect instanceof Act.Send(List<ConnectionId> to, Message message) && isCounting) {
+        if (effect instanceof NodeAction.Send(List<ConnectionId> to, Message message)
+                && isCounting) {
             add(node, Purpose.of(message), Unit.MESSAGES_OUT, to.size());
             add(node, Purpose.of(message), Unit.BYTES_OUT, to.size() * size(message));
         }

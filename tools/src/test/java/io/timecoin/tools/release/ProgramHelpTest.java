@@ -47,11 +47,11 @@ class ProgramHelpTest {
 
     @Test
     void shellsCompleteWhatMayStandAfterEachCommand() {
-        Completion completion = Completion.of(program);
+        ShellCompletion completion = ShellCompletion.of(program);
 
         assertThat(completion.words()).containsOnlyKeys("", "image", "image build");
         assertThat(completion.words().get("image build"))
-                .containsExactly(new Completion.Word("--output", "Where it goes"));
+                .containsExactly(new ShellCompletion.Word("--output", "Where it goes"));
         assertThat(completion.fish())
                 .contains("-n '__time_x_after \"image build\"' -l output -d 'Where it goes'")
                 .contains("-n '__time_x_after \"image\"' -a build -d 'Builds one'");
@@ -63,7 +63,8 @@ class ProgramHelpTest {
     @Test
     void bashReadsItsCompletion() throws Exception {
         Process bash = new ProcessBuilder("bash", "-n").redirectErrorStream(true).start();
-        bash.getOutputStream().write(Completion.bash(program).getBytes(StandardCharsets.UTF_8));
+        bash.getOutputStream()
+                .write(ShellCompletion.bash(program).getBytes(StandardCharsets.UTF_8));
         bash.getOutputStream().close();
 
         assertThat(new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Directories;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
 import io.timecoin.timenet.command.FailureHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -146,8 +146,8 @@ class SkipImagesTest {
         Path java = Files.createDirectories(folder.resolve("java"));
         Files.writeString(java.resolve("release"), "OS_ARCH=\"aarch64\"\nOS_NAME=\"Linux\"\n");
         PrintStream stream = new PrintStream(printed, true, UTF_8);
-        Machine machine =
-                new Machine(
+        CliContext context =
+                new CliContext(
                         new Directories(folder.resolve("state"), folder.resolve("data")),
                         Path.of("java"),
                         Optional.of(Path.of("..").toAbsolutePath().normalize()),
@@ -160,8 +160,8 @@ class SkipImagesTest {
                 };
         List<String> arguments = new ArrayList<>(List.of(options));
         arguments.addAll(List.of("--platform=linux/arm64", "--java=" + java, "--output=" + dist));
-        return new CommandLine(new ReleaseCommand(machine, packager))
-                .setExecutionExceptionHandler(new FailureHandler(machine.terminal()))
+        return new CommandLine(new ReleaseCommand(context, packager))
+                .setExecutionExceptionHandler(new FailureHandler(context.terminal()))
                 .execute(arguments.toArray(String[]::new));
     }
 }

@@ -23,7 +23,10 @@ class TarGzTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         new TarGz(Instant.EPOCH)
-                .write(out, "", new TreeMap<>(Map.of("n".repeat(length), new Packed.Text("text"))));
+                .write(
+                        out,
+                        "",
+                        new TreeMap<>(Map.of("n".repeat(length), new PackageEntry.Text("text"))));
 
         byte[] tar =
                 new GZIPInputStream(new ByteArrayInputStream(out.toByteArray())).readAllBytes();

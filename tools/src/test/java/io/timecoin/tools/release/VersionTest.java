@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.cli.Version;
-import io.timecoin.cli.machine.Machine;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.TimeCliCommand;
 import io.timecoin.timenet.Timenet;
 import java.io.IOException;
@@ -47,7 +47,7 @@ class VersionTest {
     @Test
     void aTagOfAnotherVersionIsRefusedBeforeAnythingIsBuilt(@TempDir Path folder)
             throws IOException {
-        ReleaseCommand release = new ReleaseCommand(Machine.ofProcess().in(folder));
+        ReleaseCommand release = new ReleaseCommand(CliContext.ofProcess().in(folder));
         new CommandLine(release)
                 .parseArgs("--tag", "v1.0.1", "--output", folder.resolve("dist").toString());
 
@@ -61,12 +61,12 @@ class VersionTest {
 
     @Test
     void programsReportIt() {
-        Machine machine = Machine.ofProcess();
+        CliContext context = CliContext.ofProcess();
 
         assertThat(Version.NUMBER).matches("\\d+\\.\\d+\\.\\d+.*").isNotEqualTo("1.0.0");
-        assertThat(Timenet.commandLine(machine).getCommandSpec().version())
+        assertThat(Timenet.commandLine(context).getCommandSpec().version())
                 .containsExactly("timenet " + Version.NUMBER);
-        assertThat(TimeCliCommand.commandLine(machine).getCommandSpec().version())
+        assertThat(TimeCliCommand.commandLine(context).getCommandSpec().version())
                 .containsExactly("time-cli " + Version.NUMBER);
     }
 }

@@ -2,6 +2,10 @@ package io.timecoin.tools.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.tools.simulation.scenario.Defect;
+import io.timecoin.tools.simulation.scenario.DefectiveBuild;
+import io.timecoin.tools.simulation.scenario.RecoveryDefects;
+import io.timecoin.tools.simulation.scenario.SeatDefects;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

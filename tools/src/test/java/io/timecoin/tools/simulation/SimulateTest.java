@@ -2,6 +2,8 @@ package io.timecoin.tools.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.tools.simulation.network.Violation;
+import io.timecoin.tools.simulation.scenario.Scenario;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +39,7 @@ class SimulateTest {
 
     @Test
     void aViolationIsToldWithTheCommandThatRepeatsIt() {
-        assertThat(Simulate.sentence(Scenario.LOST_DISK, 12, new Violation("it forked")))
+        assertThat(Simulate.describeFailure(Scenario.LOST_DISK, 12, new Violation("it forked")))
                 .isEqualTo(
                         "lost-disk with seed 12: it forked; repeat it with"
                                 + " ./timenet sim --seed 12 --scenario lost-disk --trace");

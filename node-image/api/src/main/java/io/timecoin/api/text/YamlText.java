@@ -49,7 +49,7 @@ public final class YamlText {
         YamlTree tree = new YamlTree(values);
         List<JsonNode> documents = new ArrayList<>();
         try {
-            String plain = Blanks.plain(yaml(), unfenced);
+            String plain = WhitespaceNormalizer.normalize(yaml(), unfenced);
             for (Node document : yaml().composeAll(new StringReader(plain))) {
                 JsonNode root = tree.of(document);
                 if (!root.isNull()) {
@@ -59,7 +59,7 @@ public final class YamlText {
         } catch (MarkedYAMLException e) {
             Mark mark = e.getProblemMark();
             throw new IllegalArgumentException(
-                    place(mark)
+                    position(mark)
                             + (isIndentedByTab(unfenced, mark.getLine())
                                     ? "a tab in the indentation: use spaces"
                                     : e.getProblem()),
@@ -101,7 +101,7 @@ public final class YamlText {
     }
 
     /** Formats a position as the prefix of an error message. */
-    static String place(Mark mark) {
+    static String position(Mark mark) {
         return "line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + ": ";
     }
 

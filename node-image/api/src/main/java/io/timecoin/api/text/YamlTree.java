@@ -92,6 +92,6 @@ final class YamlTree {
     }
 
     private static IllegalArgumentException refused(Node node, String reason) {
-        return new IllegalArgumentException(YamlText.place(node.getStartMark()) + reason);
+        return new IllegalArgumentException(YamlText.position(node.getStartMark()) + reason);
     }
 }

@@ -40,7 +40,7 @@ public sealed interface ConsensusEffect {
     record Decided(Block block, CommitCertificate certificate) implements ConsensusEffect {}
 
     /** Replaces the stored certificate with one that has more precommits for the decided block. */
-    record CertificateGrown(CommitCertificate certificate) implements ConsensusEffect {}
+    record CertificateExtended(CommitCertificate certificate) implements ConsensusEffect {}
 
     /** A voter has double-signed. */
     record FoundEvidence(Evidence evidence) implements ConsensusEffect {}

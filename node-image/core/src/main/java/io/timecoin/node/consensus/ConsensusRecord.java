@@ -48,11 +48,11 @@ public record ConsensusRecord(
     }
 
     /** The result of reading a stored record. */
-    public sealed interface Reading {
-        record Restored(ConsensusRecord record) implements Reading {}
+    public sealed interface ReadResult {
+        record Restored(ConsensusRecord record) implements ReadResult {}
 
         /** The bytes are not what was written. Such a record is never discarded silently (consensus.md, Faults). */
-        record Corrupt(String sentence) implements Reading {}
+        record Corrupt(String sentence) implements ReadResult {}
     }
 
     /** Returns the stored form. */
@@ -61,7 +61,7 @@ public record ConsensusRecord(
     }
 
     /** Reads the stored form; never throws. */
-    public static Reading fromBytes(Bytes bytes) {
+    public static ReadResult fromBytes(Bytes bytes) {
         return ConsensusRecordCodec.read(bytes);
     }
 }

@@ -10,7 +10,7 @@ import io.timecoin.node.chain.BincodeReader;
 import io.timecoin.node.chain.BincodeWriter;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusRecord.Lock;
-import io.timecoin.node.consensus.ConsensusRecord.Reading;
+import io.timecoin.node.consensus.ConsensusRecord.ReadResult;
 import io.timecoin.node.consensus.ConsensusRecord.ValidBlock;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -28,7 +28,7 @@ final class ConsensusRecordCodec {
     private static final int VERSION = 1;
 
     /** A lower bound on the size of a list element, which limits the allocation that a corrupt length can cause. */
-    private static final int LEAST_ELEMENT_BYTES = Hash.LENGTH;
+    private static final int MIN_ELEMENT_BYTES = Hash.LENGTH;
 
     private ConsensusRecordCodec() {}
 
@@ -48,13 +48,13 @@ final class ConsensusRecordCodec {
         return out.raw(Sha256.hash(out.toBytes()).bytes()).toBytes();
     }
 
-    static Reading read(Bytes stored) {
+    static ReadResult read(Bytes stored) {
         try {
-            return new Reading.Restored(record(new BincodeReader(checked(stored))));
+            return new ReadResult.Restored(record(new BincodeReader(checked(stored))));
         } catch (BincodeException e) {
-            return new Reading.Corrupt("the consensus record is damaged " + e.getMessage());
+            return new ReadResult.Corrupt("the consensus record is damaged " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            return new Reading.Corrupt("the consensus record is damaged: " + e.getMessage());
+            return new ReadResult.Corrupt("the consensus record is damaged: " + e.getMessage());
         }
     }
 
@@ -85,14 +85,14 @@ final class ConsensusRecordCodec {
                         optional(in, () -> lock(in)),
                         optional(in, () -> validBlock(in)),
                         votes(in),
-                        in.list(LEAST_ELEMENT_BYTES, () -> proposal(in)),
+                        in.list(MIN_ELEMENT_BYTES, () -> proposal(in)),
                         votes(in));
         in.end();
         return record;
     }
 
     private static <T> Optional<T> optional(BincodeReader in, Supplier<T> element) {
-        List<T> elements = in.list(LEAST_ELEMENT_BYTES, element);
+        List<T> elements = in.list(MIN_ELEMENT_BYTES, element);
         if (elements.size() > 1) {
             throw in.malformed("an optional field has more than one value");
         }
@@ -125,7 +125,7 @@ final class ConsensusRecordCodec {
     }
 
     private static List<Vote> votes(BincodeReader in) {
-        return in.list(LEAST_ELEMENT_BYTES, () -> vote(in));
+        return in.list(MIN_ELEMENT_BYTES, () -> vote(in));
     }
 
     private static Vote vote(BincodeReader in) {

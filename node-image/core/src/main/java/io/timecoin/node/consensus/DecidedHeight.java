@@ -25,12 +25,12 @@ final class DecidedHeight {
     }
 
     /** Allows the certificate to be sent to each voter again. */
-    void answerAgain() {
+    void resetAnswered() {
         answered.clear();
     }
 
     /** Adds a new matching precommit. Any other vote shows that its sender is undecided, so it is answered. */
-    List<ConsensusEffect> take(Vote vote) {
+    List<ConsensusEffect> handle(Vote vote) {
         boolean agrees =
                 vote.phase() == VoteStep.PRECOMMIT
                         && vote.round() == certificate.round()
@@ -43,7 +43,7 @@ final class DecidedHeight {
         return grown.isEmpty() ? answer(vote.voter()) : grown;
     }
 
-    List<ConsensusEffect> take(CommitCertificate other) {
+    List<ConsensusEffect> handle(CommitCertificate other) {
         if (!other.block().equals(certificate.block())
                 || !other.utxo().equals(certificate.utxo())) {
             return List.of(
@@ -61,7 +61,7 @@ final class DecidedHeight {
         return other.round() == certificate.round() ? add(other.signatures()) : List.of();
     }
 
-    /** Sends the certificate to a voter, at most once until {@link #answerAgain}. */
+    /** Sends the certificate to a voter, at most once until {@link #resetAnswered}. */
     List<ConsensusEffect> answer(PublicKey sender) {
         return answered.add(sender)
                 ? List.of(new ConsensusEffect.Send(sender, certificate))
@@ -86,6 +86,6 @@ final class DecidedHeight {
                         certificate.block(),
                         certificate.utxo(),
                         all);
-        return List.of(new ConsensusEffect.CertificateGrown(certificate));
+        return List.of(new ConsensusEffect.CertificateExtended(certificate));
     }
 }

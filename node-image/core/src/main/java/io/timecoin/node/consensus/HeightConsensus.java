@@ -79,7 +79,7 @@ public final class HeightConsensus {
 
     /** Handles one event and returns the effects to perform, in order. */
     public List<ConsensusEffect> step(ConsensusEvent event) {
-        take(event);
+        handle(event);
         boolean changed = true;
         while (changed) {
             changed = decided.isEmpty() && (decide() || open() || rounds.advance());
@@ -87,11 +87,11 @@ public final class HeightConsensus {
         if (decided.isEmpty()) {
             rounds.armVoteTimeouts();
         }
-        return recordFirst(out.end());
+        return withPersistFirst(out.end());
     }
 
     /** Persists the messages signed in this step before they are sent (consensus.md, Blocks, persist before send). */
-    private List<ConsensusEffect> recordFirst(List<ConsensusEffect> following) {
+    private List<ConsensusEffect> withPersistFirst(List<ConsensusEffect> following) {
         List<ConsensusEffect> effects = new ArrayList<>();
         if (own.filter(OwnMessages::takeUnsaved).isPresent()) {
             effects.add(new ConsensusEffect.Persist(rounds.record()));
@@ -131,7 +131,7 @@ public final class HeightConsensus {
         return decided.map(DecidedHeight::certificate);
     }
 
-    private void take(ConsensusEvent event) {
+    private void handle(ConsensusEvent event) {
         switch (event) {
             case ConsensusEvent.SlotOpened() -> slotOpen = true;
             case ConsensusEvent.ProposalReceived(Verified<Proposal> proposal) ->
@@ -151,7 +151,7 @@ public final class HeightConsensus {
                 }
             }
             case ConsensusEvent.BlockChecked(Hash block, Validity validity) ->
-                    blocks.judge(block, validity);
+                    blocks.setValidity(block, validity);
             case ConsensusEvent.BlockFetched(Block block) -> blocks.supply(block);
         }
     }
@@ -174,14 +174,14 @@ public final class HeightConsensus {
         Vote vote = verified.message();
         heard.add(vote.voter());
         if (decided.isPresent()) {
-            decided.get().take(vote).forEach(out::add);
+            decided.get().handle(vote).forEach(out::add);
         } else {
             votes.add(verified).map(ConsensusEffect.FoundEvidence::new).ifPresent(out::add);
         }
     }
 
     private void onCertificate(CommitCertificate certificate) {
-        decided.ifPresent(height -> height.take(certificate).forEach(out::add));
+        decided.ifPresent(height -> height.handle(certificate).forEach(out::add));
         received = received.or(() -> Optional.of(certificate));
     }
 
@@ -192,7 +192,7 @@ public final class HeightConsensus {
         if (timeout.kind() == ConsensusTimeout.Kind.RESEND) {
             rounds.arm(ConsensusTimeout.Kind.RESEND, 0);
         }
-        decided.ifPresentOrElse(DecidedHeight::answerAgain, () -> timedOut(timeout));
+        decided.ifPresentOrElse(DecidedHeight::resetAnswered, () -> timedOut(timeout));
     }
 
     private void timedOut(ConsensusTimeout timeout) {
@@ -201,7 +201,7 @@ public final class HeightConsensus {
             case PREVOTE -> rounds.prevoteTimedOut(timeout.round());
             case PRECOMMIT -> rounds.precommitTimedOut(timeout.round());
             case RESEND -> {
-                blocks.askAgain();
+                blocks.resetRequests();
                 rounds.resend();
             }
         }

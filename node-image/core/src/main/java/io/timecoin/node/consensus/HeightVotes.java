@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 final class HeightVotes {
     /** Future rounds kept per voter: as many as an honest voter resends. */
-    static final int LATER_ROUNDS = 2;
+    static final int FUTURE_ROUNDS = 2;
 
     /** Past rounds whose precommits may still decide. A voter that decided in an older round sends its certificate. */
     static final int PAST_ROUNDS = 8;
@@ -37,17 +37,17 @@ final class HeightVotes {
         Optional<Evidence> evidence =
                 rounds.computeIfAbsent(round, r -> new RoundVotes()).add(vote);
         if (round > current) {
-            forgetLowestLaterRounds(vote.message().voter());
+            trimFutureRounds(vote.message().voter());
         }
         return evidence;
     }
 
-    private void forgetLowestLaterRounds(PublicKey voter) {
+    private void trimFutureRounds(PublicKey voter) {
         List<RoundVotes> later =
                 rounds.tailMap(current, false).values().stream()
                         .filter(votes -> votes.hasVoteOf(voter))
                         .toList();
-        later.subList(0, Math.max(0, later.size() - LATER_ROUNDS))
+        later.subList(0, Math.max(0, later.size() - FUTURE_ROUNDS))
                 .forEach(votes -> votes.remove(voter));
         rounds.values().removeIf(RoundVotes::isEmpty);
     }

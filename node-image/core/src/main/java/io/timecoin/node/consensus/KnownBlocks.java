@@ -31,7 +31,7 @@ final class KnownBlocks {
         }
     }
 
-    void judge(Hash block, Validity validity) {
+    void setValidity(Hash block, Validity validity) {
         if (checking.remove(block)) {
             validities.put(block, validity);
         }
@@ -71,11 +71,11 @@ final class KnownBlocks {
 
     /**
      * Returns the effect that fetches or validates a block that a quorum voted for; a fetch is not repeated until
-     * {@link #askAgain}. If the local body is invalid, the quorum has seen another body with the same header.
+     * {@link #resetRequests}. If the local body is invalid, the quorum has seen another body with the same header.
      */
     Optional<ConsensusEffect> obtain(Hash hash, List<PublicKey> voters) {
         if (validity(hash).filter(Validity.Invalid.class::isInstance).isPresent()) {
-            forget(hash);
+            remove(hash);
         }
         if (blocks.containsKey(hash)) {
             return check(hash);
@@ -87,7 +87,7 @@ final class KnownBlocks {
     }
 
     /** Allows missing blocks to be requested again. */
-    void askAgain() {
+    void resetRequests() {
         asked.clear();
     }
 
@@ -99,7 +99,7 @@ final class KnownBlocks {
         wanted.clear();
     }
 
-    private void forget(Hash hash) {
+    private void remove(Hash hash) {
         blocks.remove(hash);
         validities.remove(hash);
     }

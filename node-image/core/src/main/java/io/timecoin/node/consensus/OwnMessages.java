@@ -63,7 +63,7 @@ final class OwnMessages {
                                         validRound)));
         proposals.add(proposal);
         unsaved = true;
-        forgetOldRounds();
+        dropOldRounds();
         return proposal;
     }
 
@@ -87,7 +87,7 @@ final class OwnMessages {
                                         choice.utxo())));
         votes.add(vote);
         unsaved = true;
-        forgetOldRounds();
+        dropOldRounds();
         return vote;
     }
 
@@ -113,7 +113,7 @@ final class OwnMessages {
         return messages;
     }
 
-    private void forgetOldRounds() {
+    private void dropOldRounds() {
         int oldest =
                 IntStream.concat(
                                 proposals.stream().mapToInt(Proposal::round),

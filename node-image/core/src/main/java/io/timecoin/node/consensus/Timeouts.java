@@ -11,7 +11,7 @@ import java.time.Duration;
 public record Timeouts(
         Duration propose, Duration prevote, Duration precommit, Duration ceiling, Duration resend) {
     /** The defaults of consensus.md, Blocks. */
-    public static final Timeouts STANDARD =
+    public static final Timeouts DEFAULT =
             new Timeouts(
                     Duration.ofMillis(600),
                     Duration.ofMillis(300),
@@ -20,22 +20,22 @@ public record Timeouts(
                     Duration.ofMillis(500));
 
     /** Each round beyond the ceiling adds the ceiling divided by this. */
-    private static final int LINEAR_PART = 8;
+    private static final int LINEAR_DIVISOR = 8;
 
     /** A leader has at least the block interval divided by this for its proposal in round 0. */
-    private static final int PROPOSE_PART = 20;
+    private static final int PROPOSE_DIVISOR = 20;
 
     /** Returns the duration of a timeout in a round. */
     public Duration of(ConsensusTimeout.Kind kind, int round) {
         return switch (kind) {
-            case PROPOSE -> grown(propose, round);
-            case PREVOTE -> grown(prevote, round);
-            case PRECOMMIT -> grown(precommit, round);
+            case PROPOSE -> forRound(propose, round);
+            case PREVOTE -> forRound(prevote, round);
+            case PRECOMMIT -> forRound(precommit, round);
             case RESEND -> resend;
         };
     }
 
-    private Duration grown(Duration first, int round) {
+    private Duration forRound(Duration first, int round) {
         Duration doubled = first;
         int left = round;
         for (; left > 0 && doubled.compareTo(ceiling) < 0; left--) {
@@ -43,7 +43,7 @@ public record Timeouts(
         }
         return doubled.compareTo(ceiling) < 0
                 ? doubled
-                : ceiling.plus(ceiling.dividedBy(LINEAR_PART).multipliedBy(left));
+                : ceiling.plus(ceiling.dividedBy(LINEAR_DIVISOR).multipliedBy(left));
     }
 
     /**
@@ -51,7 +51,7 @@ public record Timeouts(
      * the ceiling: a full block takes seconds to build, store and send, and a long interval leaves time for that.
      */
     public Timeouts atInterval(Duration interval) {
-        Duration share = interval.dividedBy(PROPOSE_PART);
+        Duration share = interval.dividedBy(PROPOSE_DIVISOR);
         return share.compareTo(propose) > 0
                 ? new Timeouts(share, prevote, precommit, ceiling, resend)
                 : this;

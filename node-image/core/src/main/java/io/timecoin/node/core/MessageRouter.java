@@ -2,12 +2,20 @@ package io.timecoin.node.core;
 
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusEvent;
+import io.timecoin.node.core.consensus.ConsensusDriver;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.finality.FinalityDriver;
+import io.timecoin.node.core.heartbeat.HeartbeatDriver;
+import io.timecoin.node.core.peers.MemberNotices;
+import io.timecoin.node.core.peers.MessageRelay;
+import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.PeerEvent;
-import io.timecoin.node.peers.PeerInfo;
 import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.BlockMessage.BlockResponse;
@@ -31,14 +39,14 @@ import java.util.Optional;
 record MessageRouter(
         LocalChain chain,
         PeerTable peers,
-        PeerPerformer performer,
-        ChainMessages chainMessages,
-        HeightDriver driver,
+        PeerEffectHandler performer,
+        BlockMessageRouter chainMessages,
+        ConsensusDriver driver,
         FinalityDriver finality,
         HeartbeatDriver heartbeats,
         MemberNotices notices,
-        PassingOn passing,
-        StopDriver stopping,
+        MessageRelay relay,
+        ShutdownDriver shutdown,
         QueryResponder responder,
         GenesisMessage.GenesisText genesisText,
         Step<NodeEffect> step) {
@@ -46,20 +54,20 @@ record MessageRouter(
     void received(ConnectionId from, Message message) {
         switch (message) {
             case ConsensusMessage.ConsensusQuery query ->
-                    step.add(new Act.Send(from, responder.answer(query)));
+                    step.add(new NodeAction.Send(from, responder.answer(query)));
             case ConsensusMessage consensusMessage ->
                     chainMessages.received(from, consensusMessage);
             case ExtensionMessage extension -> chainMessages.received(from, extension);
             case BlockResponse(Block block) ->
                     driver.received(block.height(), new ConsensusEvent.BlockFetched(block));
             case BlockMessage question ->
-                    answer(from, responder.answer(question, takesShortLines(from)));
+                    answer(from, responder.answer(question, needsShortMessages(from)));
             case MasternodeMessage.HeartbeatBroadcast heartbeat -> {
                 heartbeats.received(from, heartbeat);
                 heartbeat
                         .slots()
-                        .filter(_ -> isOf(from, heartbeat.masternodePubkey()))
-                        .ifPresent(slots -> counted(from, slots));
+                        .filter(_ -> isAuthenticatedAs(from, heartbeat.masternodePubkey()))
+                        .ifPresent(slots -> receivedSlotCount(from, slots));
             }
             case MasternodeMessage.HeartbeatAttestation attestation ->
                     heartbeats.received(from, attestation);
@@ -69,9 +77,9 @@ record MessageRouter(
             case TransactionMessage question -> answer(from, responder.answer(question));
             case UtxoMessage question -> answer(from, responder.answer(question));
             case MemberNotice notice -> receivedNotice(from, notice);
-            case PassOn lacking -> passing.received(from, lacking);
-            case StopMessage stop -> stopping.received(from, stop);
-            case GenesisMessage.GetGenesis() -> step.add(new Act.Send(from, genesisText));
+            case PassOn lacking -> relay.received(from, lacking);
+            case StopMessage stop -> shutdown.received(from, stop);
+            case GenesisMessage.GetGenesis() -> step.add(new NodeAction.Send(from, genesisText));
             case GenesisMessage.GenesisText _, ConnectionMessage _ -> {}
         }
     }
@@ -86,25 +94,26 @@ record MessageRouter(
         }
     }
 
-    private boolean isOf(ConnectionId connection, PublicKey key) {
+    private boolean isAuthenticatedAs(ConnectionId connection, PublicKey key) {
         return peers.peer(connection).flatMap(PeerInfo::publicKey).filter(key::equals).isPresent();
     }
 
     /** Missed slot counts are comparable only at the same height. */
-    private void counted(ConnectionId from, SlotCount slots) {
+    private void receivedSlotCount(ConnectionId from, SlotCount slots) {
         Optional<PublicKey> masternode =
                 peers.peer(from).flatMap(PeerInfo::publicKey).filter(chain.members()::contains);
         if (masternode.isPresent() && slots.height() == chain.height()) {
-            peers.learnedHeight(from, slots.height());
-            driver.missedSlots().told(masternode.get(), slots.missed(), chain.members().quorum());
+            peers.updateHeight(from, slots.height());
+            driver.missedSlots()
+                    .countReported(masternode.get(), slots.missed(), chain.members().quorum());
         }
     }
 
-    private boolean takesShortLines(ConnectionId peer) {
-        return peers.peer(peer).filter(PeerInfo::takesShortLines).isPresent();
+    private boolean needsShortMessages(ConnectionId peer) {
+        return peers.peer(peer).filter(PeerInfo::requiresShortLines).isPresent();
     }
 
     private void answer(ConnectionId to, Optional<? extends Message> answer) {
-        answer.ifPresent(message -> step.add(new Act.Send(to, message)));
+        answer.ifPresent(message -> step.add(new NodeAction.Send(to, message)));
     }
 }

@@ -4,6 +4,31 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.consensus.CompactProposalBuffer;
+import io.timecoin.node.core.consensus.ConsensusDriver;
+import io.timecoin.node.core.consensus.ConsensusPeers;
+import io.timecoin.node.core.consensus.ConsensusRouter;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.finality.FinalityDriver;
+import io.timecoin.node.core.finality.FinalityPeers;
+import io.timecoin.node.core.heartbeat.HeartbeatDriver;
+import io.timecoin.node.core.heartbeat.HeartbeatStatus;
+import io.timecoin.node.core.peers.MemberNotices;
+import io.timecoin.node.core.peers.MessageRelay;
+import io.timecoin.node.core.peers.PresenceTracker;
+import io.timecoin.node.core.rules.RulesDriver;
+import io.timecoin.node.core.rules.SeatMonitor;
+import io.timecoin.node.core.state.BlockBudget;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.core.state.VoterActivity;
+import io.timecoin.node.core.sync.ConflictingVoters;
+import io.timecoin.node.core.sync.PeerHeights;
+import io.timecoin.node.core.sync.SyncDriver;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
@@ -12,11 +37,11 @@ import io.timecoin.node.heartbeat.HeartbeatView;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
-import io.timecoin.node.peers.PeerEvent;
-import io.timecoin.node.peers.PeerInfo;
 import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.rules.Motions;
 import io.timecoin.node.status.NodeStatus;
@@ -41,28 +66,28 @@ import java.util.TreeSet;
  */
 public final class NodeCore {
     private final Step<NodeEffect> step = new Step<>();
-    private final PeerPerformer performer =
-            new PeerPerformer(step, this::ready, this::gone, this::received);
-    private final MemberActivity activity;
+    private final PeerEffectHandler performer =
+            new PeerEffectHandler(step, this::peerReady, this::peerDisconnected, this::received);
+    private final VoterActivity activity;
     private final PublicKey own;
     private final LocalChain chain;
     private final PeerTable peers;
-    private final PassingOn passing;
-    private final Presence presence;
+    private final MessageRelay relay;
+    private final PresenceTracker presence;
     private final ConsensusPeers consensusPeers;
     private final FinalityDriver finality;
     private final MemberNotices notices;
-    private final SeatWatch seats;
+    private final SeatMonitor seats;
     private final RulesDriver rules;
-    private final HeightDriver driver;
+    private final ConsensusDriver driver;
     private final ConsensusRouter consensus;
     private final HeartbeatDriver heartbeats;
     private final SyncDriver sync;
     private final PeerHeights peerHeights;
     private final RecoveryDriver recovery;
-    private final StopDriver stopping;
-    private final CompactProposals proposals;
-    private final ChainMessages chainMessages;
+    private final ShutdownDriver shutdown;
+    private final CompactProposalBuffer proposals;
+    private final BlockMessageRouter chainMessages;
     private final StatusView statusView;
     private final MessageRouter router;
     private MemberSet membersSeen;
@@ -71,7 +96,7 @@ public final class NodeCore {
     public NodeCore(NodeSettings settings, SignatureVerifier signatures, StoredChain found) {
         chain = new LocalChain(settings, signatures, found, step);
         Duration interval = Duration.ofSeconds(settings.genesis().blockIntervalSeconds());
-        activity = new MemberActivity();
+        activity = new VoterActivity();
         BlockBudget budget = new BlockBudget(interval);
         peers =
                 new PeerTable(
@@ -80,8 +105,8 @@ public final class NodeCore {
                         signatures,
                         chain.members().members().stream().map(Member::nodeId).toList());
         own = settings.local().signer().publicKey();
-        passing = new PassingOn(own, chain, peers, step);
-        presence = new Presence(own, chain, peers, step);
+        relay = new MessageRelay(own, chain, peers, step);
+        presence = new PresenceTracker(own, chain, peers, step);
         consensusPeers = new ConsensusPeers(peers, step);
         finality =
                 new FinalityDriver(
@@ -89,7 +114,7 @@ public final class NodeCore {
                         chain,
                         found.finality(),
                         new FinalityPeers(peers, chain, step),
-                        passing,
+                        relay,
                         signatures,
                         budget,
                         activity,
@@ -97,17 +122,10 @@ public final class NodeCore {
                         step);
         notices =
                 new MemberNotices(
-                        settings.local().signer(),
-                        signatures,
-                        chain,
-                        peers,
-                        passing,
-                        presence,
-                        step);
-        heartbeats =
-                new HeartbeatDriver(settings, signatures, chain, peers, passing, activity, step);
+                        settings.local().signer(), signatures, chain, peers, relay, presence, step);
+        heartbeats = new HeartbeatDriver(settings, signatures, chain, peers, relay, activity, step);
         seats =
-                new SeatWatch(
+                new SeatMonitor(
                         settings,
                         found,
                         chain,
@@ -119,7 +137,7 @@ public final class NodeCore {
                         step);
         rules = new RulesDriver(settings, chain, peers, seats, notices, step);
         driver =
-                new HeightDriver(
+                new ConsensusDriver(
                         settings,
                         chain,
                         finality,
@@ -129,7 +147,7 @@ public final class NodeCore {
                         activity,
                         budget,
                         step);
-        consensus = new ConsensusRouter(own, signatures, chain, driver, passing, step);
+        consensus = new ConsensusRouter(own, signatures, chain, driver, relay, step);
         peerHeights = new PeerHeights(peers, chain, step);
         QueryResponder responder = new QueryResponder(chain, finality);
         membersSeen = chain.members();
@@ -146,14 +164,14 @@ public final class NodeCore {
                         activity,
                         step);
         recovery = new RecoveryDriver(settings, signatures, chain, driver, finality, sync, step);
-        ReadinessView readiness =
-                new ReadinessView(own, chain, peers, presence, driver, sync, finality);
-        stopping = new StopDriver(settings, chain, peers, readiness, activity, step);
+        ReadinessCheck readiness =
+                new ReadinessCheck(own, chain, peers, presence, driver, sync, finality);
+        shutdown = new ShutdownDriver(settings, chain, peers, readiness, activity, step);
         proposals =
-                new CompactProposals(
+                new CompactProposalBuffer(
                         finality.state().contents()::pending, finality::requestProposed, step);
         chainMessages =
-                new ChainMessages(
+                new BlockMessageRouter(
                         chain,
                         peers,
                         consensusPeers,
@@ -162,7 +180,7 @@ public final class NodeCore {
                         driver,
                         sync,
                         conflicting,
-                        stopping,
+                        shutdown,
                         responder,
                         step);
         router =
@@ -175,13 +193,13 @@ public final class NodeCore {
                         finality,
                         heartbeats,
                         notices,
-                        passing,
-                        stopping,
+                        relay,
+                        shutdown,
                         responder,
                         GenesisMessage.GenesisText.of(settings.genesis().toJson()),
                         step);
         HeartbeatStatus heard = new HeartbeatStatus(heartbeats, activity);
-        statusView = new StatusView(settings, chain, peers, driver, heard, readiness, stopping);
+        statusView = new StatusView(settings, chain, peers, driver, heard, readiness, shutdown);
     }
 
     /** Handles one event at the given time and returns the effects to perform, in order. */
@@ -199,10 +217,10 @@ public final class NodeCore {
                     recovery.requested(ticket, request);
             case NodeEvent.RecoveriesAccepted(var ids) -> recovery.configure(ids);
             case NodeEvent.Endorsed(var masternodes) -> seats.endorsed(masternodes);
-            case NodeEvent.ToldToStop(Duration grace) -> stopping.told(grace);
+            case NodeEvent.ShutdownRequested(Duration grace) -> shutdown.onShutdownRequested(grace);
             case NodeEvent.TimerFired(NodeTimer timer) -> timerFired(timer);
         }
-        goOn();
+        advance();
         return step.end();
     }
 
@@ -254,8 +272,8 @@ public final class NodeCore {
         recovery.start();
         finality.start();
         sync.start();
-        stopping.start();
-        presence.watch();
+        shutdown.start();
+        presence.armTimer();
         heartbeatDue();
     }
 
@@ -266,10 +284,10 @@ public final class NodeCore {
             case NodeTimer.Consensus(var timeout) -> driver.timedOut(timeout);
             case NodeTimer.Finality(var finalityTimer) -> finality.timedOut(finalityTimer);
             case NodeTimer.Sync(var syncTimer) -> sync.timedOut(syncTimer);
-            case NodeTimer.Stopping(var stopTimer) -> stopping.timedOut(stopTimer);
+            case NodeTimer.Shutdown(var stopTimer) -> shutdown.timedOut(stopTimer);
             case NodeTimer.HeartbeatDue() -> heartbeatDue();
             case NodeTimer.PresenceDue() -> {
-                if (presence.due()) {
+                if (presence.timerFired()) {
                     notices.repeat();
                 }
             }
@@ -281,21 +299,21 @@ public final class NodeCore {
         heartbeats.due(new SlotCount(chain.height(), driver.missedSlots().count()), isSynced());
         rules.heartbeatDue();
         finality.probe();
-        peerHeights.ask();
+        peerHeights.pollNonVoters();
         recovery.askForBlocks();
     }
 
     /** Runs after every event: lets each component act on the new state, and starts the next height if possible. */
-    private void goOn() {
-        noticeCommitted();
+    private void advance() {
+        processCommitted();
         chainMessages.recheck();
         driver.recheck();
         driver.skipAbsentLeaders(presence::cannotPropose);
-        noticeCommitted();
+        processCommitted();
         recovery.recheck();
-        noticeMembers();
-        stopping.recheck();
-        passing.recheck();
+        applyVoterChanges();
+        shutdown.recheck();
+        relay.recheck();
         sync.recheck();
         heartbeats.recheck(isSynced());
         if (!sync.isIdle()) {
@@ -306,11 +324,11 @@ public final class NodeCore {
         if (!driver.isDeciding(next)
                 && (sync.hasHeardQuorum() || !driver.abstention().needsQuorum())) {
             driver.begin();
-            consensus.begun(next);
+            consensus.heightStarted(next);
         }
     }
 
-    private void noticeCommitted() {
+    private void processCommitted() {
         for (Block block : chain.takeCommitted()) {
             finality.committed(block);
             rules.committed(block);
@@ -319,7 +337,7 @@ public final class NodeCore {
     }
 
     /** Applies a change of the voter set to the peer table, block sync and the message size limits. */
-    private void noticeMembers() {
+    private void applyVoterChanges() {
         MemberSet members = chain.members();
         if (members.equals(membersSeen)) {
             return;
@@ -334,9 +352,9 @@ public final class NodeCore {
         performer.perform(peers.step(new PeerEvent.MembersChanged(nodes), step.now()));
         sync.membersChanged(members, nodes);
 
-        presence.watch();
+        presence.armTimer();
         for (ConnectionId connection : peers.ready()) {
-            peers.peer(connection).ifPresent(peer -> allowLines(connection, peer));
+            peers.peer(connection).ifPresent(peer -> setMessageLimit(connection, peer));
         }
     }
 
@@ -351,44 +369,44 @@ public final class NodeCore {
                 && !(sync.awaitsFirstAnswers() && peers.hasConfiguredPeers());
     }
 
-    private void ready(ConnectionId connection, PeerInfo peer) {
-        allowLines(connection, peer);
+    private void peerReady(ConnectionId connection, PeerInfo peer) {
+        setMessageLimit(connection, peer);
         notices.peerReady(connection, peer);
         heartbeats.peerReady(connection, peer);
         finality.peerReady(connection, peer);
-        if (consensusPeers.speaksConsensus(connection)) {
+        if (consensusPeers.supportsConsensus(connection)) {
             peer.nodeId().ifPresent(node -> sync.peerReady(connection, node, isMember(peer)));
         }
-        stopping.connectionsChanged(peer);
+        shutdown.connectionsChanged(peer);
     }
 
     /**
      * Only voters, configured peers and, on a non-voter, dialled peers may send blocks: a syncing node may know none of
      * the current voters, while a voter dials untrusted peers too.
      */
-    private void allowLines(ConnectionId connection, PeerInfo peer) {
+    private void setMessageLimit(ConnectionId connection, PeerInfo peer) {
         boolean isChosen =
                 peers.isConfigured(connection)
                         || (peer.direction() == Direction.OUTBOUND && !chain.isVoter(own));
         boolean servesBlocks = isMember(peer) || (isChosen && !peer.isReference());
-        performer.allowLines(
+        performer.setMessageLimit(
                 connection,
                 peer,
-                servesBlocks ? WireLimits.LINE_BYTES : WireLimits.STRANGER_LINE_BYTES);
+                servesBlocks ? WireLimits.LINE_BYTES : WireLimits.UNTRUSTED_LINE_BYTES);
     }
 
     private boolean isMember(PeerInfo peer) {
         return peer.publicKey().filter(chain::isVoter).isPresent();
     }
 
-    private void gone(ConnectionId connection, PeerInfo peer) {
-        consensus.forget(connection);
-        consensusPeers.forget(connection);
-        proposals.forget(connection);
-        passing.forget(connection);
-        presence.gone(peer);
+    private void peerDisconnected(ConnectionId connection, PeerInfo peer) {
+        consensus.removeConnection(connection);
+        consensusPeers.removeConnection(connection);
+        proposals.remove(connection);
+        relay.removeConnection(connection);
+        presence.peerDisconnected(peer);
         sync.peerGone(connection);
-        stopping.connectionsChanged(peer);
+        shutdown.connectionsChanged(peer);
     }
 
     private void received(ConnectionId from, Message message) {

@@ -6,6 +6,8 @@ import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.core.finality.FinalityDriver;
+import io.timecoin.node.core.state.LocalChain;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.sync.SyncSettings;

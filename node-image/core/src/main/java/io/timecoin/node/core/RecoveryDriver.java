@@ -9,6 +9,14 @@ import io.timecoin.node.certificate.recovery.RecoverySignature;
 import io.timecoin.node.certificate.recovery.Statement;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.core.consensus.ConsensusDriver;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.finality.FinalityDriver;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.core.sync.SyncDriver;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
@@ -30,7 +38,7 @@ final class RecoveryDriver {
     private final SignatureVerifier signatures;
     private final RecoveryTracker recovery;
     private final LocalChain chain;
-    private final HeightDriver driver;
+    private final ConsensusDriver driver;
     private final FinalityDriver finality;
     private final SyncDriver sync;
     private final Step<NodeEffect> step;
@@ -39,7 +47,7 @@ final class RecoveryDriver {
             NodeSettings settings,
             SignatureVerifier signatures,
             LocalChain chain,
-            HeightDriver driver,
+            ConsensusDriver driver,
             FinalityDriver finality,
             SyncDriver sync,
             Step<NodeEffect> step) {
@@ -103,14 +111,15 @@ final class RecoveryDriver {
         }
         driver.suspend(recovery.suspension());
         askForBlocks();
-        step.add(new Act.RecoveryAnswered(ticket, answer));
+        step.add(new NodeAction.RecoveryAnswered(ticket, answer));
     }
 
     private RecoveryAnswer answer(RecoveryRequest request) {
         return switch (request) {
             case RecoveryRequest.Preview(var survivors) ->
-                    state(survivors, RecoveryAnswer.Previewed::new);
-            case RecoveryRequest.Declare(var survivors) -> state(survivors, recovery::declare);
+                    withStatement(survivors, RecoveryAnswer.Previewed::new);
+            case RecoveryRequest.Declare(var survivors) ->
+                    withStatement(survivors, recovery::declare);
             case RecoveryRequest.Sign(var record, boolean acceptLoss) ->
                     recovery.sign(record, acceptLoss);
             case RecoveryRequest.Complete(var record, var signed) ->
@@ -119,7 +128,7 @@ final class RecoveryDriver {
         };
     }
 
-    private RecoveryAnswer state(
+    private RecoveryAnswer withStatement(
             SortedSet<NodeId> survivors, Function<Statement, RecoveryAnswer> use) {
         if (!survivors.contains(NodeId.of(own))) {
             return refused("this node, %s, is not among the survivors".formatted(NodeId.of(own)));

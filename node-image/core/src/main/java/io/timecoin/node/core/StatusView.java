@@ -6,19 +6,23 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.consensus.ConsensusView;
+import io.timecoin.node.core.consensus.ConsensusDriver;
+import io.timecoin.node.core.heartbeat.HeartbeatStatus;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.NodeSettings;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
-import io.timecoin.node.peers.LocalNode;
 import io.timecoin.node.peers.PeerTable;
-import io.timecoin.node.peers.PeersSnapshot;
-import io.timecoin.node.peers.PeersSnapshot.PeerCounters;
-import io.timecoin.node.peers.PeersSnapshot.PeerStatus;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeersSnapshot;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerCounters;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerStatus;
+import io.timecoin.node.shutdown.PendingShutdown;
 import io.timecoin.node.status.JoinString;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
 import io.timecoin.node.status.TierActivity;
-import io.timecoin.node.stopping.WaitingMember;
 import io.timecoin.node.wire.ConnectionMessage.Handshake;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,32 +35,32 @@ final class StatusView {
     private static final double MILLIS_PER_SECOND = 1e3;
 
     /** The join string names a block whose height is a multiple of this. */
-    private static final long LANDMARKS = 100;
+    private static final long CHECKPOINT_INTERVAL = 100;
 
     private final NodeSettings settings;
     private final LocalChain chain;
     private final PeerTable peers;
-    private final HeightDriver driver;
+    private final ConsensusDriver driver;
     private final HeartbeatStatus heartbeats;
-    private final ReadinessView readiness;
-    private final StopDriver stopping;
-    private Optional<NodeStatus.RecentBlock> landmark = Optional.empty();
+    private final ReadinessCheck readiness;
+    private final ShutdownDriver shutdown;
+    private Optional<NodeStatus.RecentBlock> checkpoint = Optional.empty();
 
     StatusView(
             NodeSettings settings,
             LocalChain chain,
             PeerTable peers,
-            HeightDriver driver,
+            ConsensusDriver driver,
             HeartbeatStatus heartbeats,
-            ReadinessView readiness,
-            StopDriver stopping) {
+            ReadinessCheck readiness,
+            ShutdownDriver shutdown) {
         this.settings = settings;
         this.chain = chain;
         this.peers = peers;
         this.driver = driver;
         this.heartbeats = heartbeats;
         this.readiness = readiness;
-        this.stopping = stopping;
+        this.shutdown = shutdown;
     }
 
     NodeStatus status(
@@ -90,28 +94,30 @@ final class StatusView {
                 snapshot.counters().connectionsLost(),
                 snapshot.peers().stream().map(peer -> peerStatus(peer, now)).toList(),
                 peers.flapping(now),
-                stopping.waiting().stream().map(this::waiting).toList(),
+                shutdown.waiting().stream().map(this::waiting).toList(),
                 rules,
                 seats,
-                join());
+                joinString());
     }
 
     /** Returns the join string. Its checkpoint is stable for many blocks, so it does not change while being shared. */
-    private Optional<String> join() {
-        List<String> addresses = peers.entrances().stream().map(PeerAddress::toString).toList();
+    private Optional<String> joinString() {
+        List<String> addresses = peers.seedAddresses().stream().map(PeerAddress::toString).toList();
         if (addresses.isEmpty()) {
             return Optional.empty();
         }
-        long height = chain.height() - chain.height() % LANDMARKS;
-        if (landmark.isEmpty() || landmark.get().height() != height) {
-            landmark = chain.block(height).map(CertifiedBlock::certificate).map(StatusView::recent);
+        long height = chain.height() - chain.height() % CHECKPOINT_INTERVAL;
+        if (checkpoint.isEmpty() || checkpoint.get().height() != height) {
+            checkpoint =
+                    chain.block(height).map(CertifiedBlock::certificate).map(StatusView::recent);
         }
         return Optional.of(
                 JoinString.of(
                         settings.local().network(),
                         chain.chainId().toHex(),
-                        landmark.map(NodeStatus.RecentBlock::height).orElse(chain.height()),
-                        landmark.map(NodeStatus.RecentBlock::hash)
+                        checkpoint.map(NodeStatus.RecentBlock::height).orElse(chain.height()),
+                        checkpoint
+                                .map(NodeStatus.RecentBlock::hash)
                                 .orElse(chain.head().hash().toHex()),
                         addresses,
                         chain.recovery().reached().stream().map(RecoveryId::toString).toList()));
@@ -191,7 +197,7 @@ final class StatusView {
                 peer.missedPongs());
     }
 
-    private NodeStatus.WaitingToStop waiting(WaitingMember waiting) {
+    private NodeStatus.WaitingToStop waiting(PendingShutdown waiting) {
         PublicKey key = waiting.member();
         return new NodeStatus.WaitingToStop(
                 NodeId.of(key).toHex(),

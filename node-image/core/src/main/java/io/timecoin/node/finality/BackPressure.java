@@ -1,8 +1,8 @@
 package io.timecoin.node.finality;
 
 import io.timecoin.node.finality.api.FinalityChain;
-import io.timecoin.node.finality.api.PoolSize;
-import io.timecoin.node.finality.pool.Pool;
+import io.timecoin.node.finality.api.MempoolSize;
+import io.timecoin.node.finality.mempool.Mempool;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,12 +14,12 @@ final class BackPressure {
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(10);
 
     private final FinalityChain chain;
-    private final Pool pool;
+    private final Mempool pool;
     private Optional<Instant> refusingSince = Optional.empty();
     private Instant lastPause = Instant.MIN;
     private boolean isReported;
 
-    BackPressure(FinalityChain chain, Pool pool) {
+    BackPressure(FinalityChain chain, Mempool pool) {
         this.chain = chain;
         this.pool = pool;
     }
@@ -46,8 +46,8 @@ final class BackPressure {
     }
 
     /** Describes a sustained rejection of payments, as a sentence fragment about the node; otherwise empty. */
-    Optional<String> obstacle() {
-        PoolSize size = pool.size();
+    Optional<String> blockedReason() {
+        MempoolSize size = pool.size();
         return isReported
                 ? Optional.of(
                         NodeStatus.Payments.BUSY

@@ -6,14 +6,14 @@ import io.timecoin.node.chain.TransactionVerdict;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.approval.Approvals;
-import io.timecoin.node.finality.pool.Certificates;
-import io.timecoin.node.finality.pool.Orphans;
-import io.timecoin.node.finality.pool.Outputs;
-import io.timecoin.node.finality.pool.PendingState;
-import io.timecoin.node.finality.pool.PendingState.Valid;
-import io.timecoin.node.finality.pool.PendingState.Waiting;
-import io.timecoin.node.finality.pool.PendingTransaction;
-import io.timecoin.node.finality.pool.Pool;
+import io.timecoin.node.finality.mempool.Certificates;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.Orphans;
+import io.timecoin.node.finality.mempool.PendingState;
+import io.timecoin.node.finality.mempool.PendingState.Valid;
+import io.timecoin.node.finality.mempool.PendingState.Waiting;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.step.Step;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,21 +23,21 @@ import java.util.Optional;
 final class Certifier {
     private final FinalityChain chain;
     private final TransactionRules rules;
-    private final Pool pool;
+    private final Mempool pool;
     private final Orphans orphans;
-    private final Outputs outputs;
+    private final SpendableOutputs outputs;
     private final Approvals approvals;
     private final Certificates certificates;
-    private final Announcements announcements;
+    private final FinalityNotifier announcements;
     private final Step<FinalityEffect> step;
     private long finalized;
 
     Certifier(
             FinalityChain chain,
             TransactionRules rules,
-            Pool pool,
+            Mempool pool,
             Orphans orphans,
-            Outputs outputs,
+            SpendableOutputs outputs,
             Approvals approvals,
             Certificates certificates,
             Step<FinalityEffect> step) {
@@ -48,7 +48,7 @@ final class Certifier {
         this.outputs = outputs;
         this.approvals = approvals;
         this.certificates = certificates;
-        this.announcements = new Announcements(chain, outputs, step);
+        this.announcements = new FinalityNotifier(chain, outputs, step);
         this.step = step;
     }
 
@@ -67,7 +67,7 @@ final class Certifier {
         while (!open.isEmpty()) {
             PendingTransaction pending = open.remove();
             if (!pending.isCertified() && pool.find(pending.txid()).isPresent()) {
-                advanceAlone(pending);
+                advanceOne(pending);
                 if (pending.isCertified()) {
                     open.addAll(pool.childrenOf(pending.txid()));
                 }
@@ -76,18 +76,18 @@ final class Certifier {
     }
 
     /** Removes a transaction from the mempool without notifying subscribers. */
-    void forget(PendingTransaction pending) {
+    void remove(PendingTransaction pending) {
         pool.remove(pending);
-        approvals.forget(pending.txid());
+        approvals.dequeue(pending.txid());
         orphans.remove(pending);
     }
 
     void drop(PendingTransaction pending, String reason) {
-        forget(pending);
+        remove(pending);
         announcements.dropped(pending, reason);
     }
 
-    private void advanceAlone(PendingTransaction pending) {
+    private void advanceOne(PendingTransaction pending) {
         if (pending.state() instanceof Waiting waiting
                 && outputs.areAvailable(pending.transaction())) {
             checkInputs(pending, waiting);
@@ -98,7 +98,7 @@ final class Certifier {
             if (proof.isPresent()) {
                 certify(pending, valid, proof.get());
             } else {
-                approvals.wish(pending);
+                approvals.enqueue(pending);
             }
         }
     }
@@ -106,7 +106,7 @@ final class Certifier {
     private void checkInputs(PendingTransaction pending, Waiting waiting) {
         switch (rules.under(chain.rules()).checkInputs(pending.transaction(), outputs::available)) {
             case TransactionVerdict.Valid(_, long fee) -> {
-                pending.become(waiting.valid(fee));
+                pending.transitionTo(waiting.valid(fee));
                 orphans.remove(pending);
             }
             case TransactionVerdict.Invalid(_, String sentence) -> drop(pending, sentence);
@@ -119,7 +119,7 @@ final class Certifier {
         pool.certified(pending);
         approvals.certified(pending);
         if (!pending.isCertificateStored()) {
-            certificates.keep(certificate);
+            certificates.store(certificate);
         }
         if (!again) {
             finalized++;

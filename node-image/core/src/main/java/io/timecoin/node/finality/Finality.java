@@ -16,24 +16,24 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.FinalityTimer;
-import io.timecoin.node.finality.api.PoolSize;
+import io.timecoin.node.finality.api.MempoolSize;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.finality.approval.Approvals;
-import io.timecoin.node.finality.approval.DoubleApprovals;
+import io.timecoin.node.finality.approval.DoubleApprovalDetector;
 import io.timecoin.node.finality.approval.EarlyApprovals;
 import io.timecoin.node.finality.handover.LockHandover;
 import io.timecoin.node.finality.handover.LockedTransactions;
-import io.timecoin.node.finality.pool.Certificates;
-import io.timecoin.node.finality.pool.Locks;
-import io.timecoin.node.finality.pool.Orphans;
-import io.timecoin.node.finality.pool.Outputs;
-import io.timecoin.node.finality.pool.ParentsFirst;
-import io.timecoin.node.finality.pool.PaymentSource;
-import io.timecoin.node.finality.pool.PendingState.Waiting;
-import io.timecoin.node.finality.pool.PendingTransaction;
-import io.timecoin.node.finality.pool.Pool;
-import io.timecoin.node.finality.pool.PoolAdmission;
+import io.timecoin.node.finality.mempool.Certificates;
+import io.timecoin.node.finality.mempool.Locks;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.MempoolAdmission;
+import io.timecoin.node.finality.mempool.Orphans;
+import io.timecoin.node.finality.mempool.PaymentSource;
+import io.timecoin.node.finality.mempool.PendingState.Waiting;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import io.timecoin.node.finality.mempool.SpendableOutputs;
+import io.timecoin.node.finality.mempool.TopologicalSort;
 import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -54,30 +54,31 @@ import java.util.stream.Stream;
  */
 public final class Finality {
     /** Interval at which pending transactions are checked for rebroadcast and expiry. */
-    private static final Duration RESEND_EVERY = Duration.ofSeconds(2);
+    private static final Duration RESEND_INTERVAL = Duration.ofSeconds(2);
 
     /** Number of confirmed txids to remember (about three full blocks), so that late messages can be ignored. */
-    private static final int RECENT = 40_000;
+    private static final int MAX_RECENTLY_CONFIRMED = 40_000;
 
     private final FinalityChain chain;
     private final Optional<Signer> own;
     private final FinalityStore stored;
-    private final Pool pool = new Pool();
+    private final Mempool pool = new Mempool();
     private final EarlyApprovals early;
-    private final Set<Hash> confirmed = Collections.newSetFromMap(new BoundedMap<>(RECENT));
+    private final Set<Hash> confirmed =
+            Collections.newSetFromMap(new BoundedMap<>(MAX_RECENTLY_CONFIRMED));
 
     private final Orphans orphans = new Orphans();
     private final Step<FinalityEffect> step = new Step<>();
     private final Locks locks;
-    private final PoolView contents;
+    private final MempoolView contents;
     private final Rebroadcaster rebroadcaster;
-    private final Outputs outputs;
-    private final Announcements announcements;
-    private final PoolAdmission admission;
+    private final SpendableOutputs outputs;
+    private final FinalityNotifier announcements;
+    private final MempoolAdmission admission;
     private final LockHandover handover;
     private final Approvals approvals;
     private final ApprovalProbe probe;
-    private final DoubleApprovals doubles;
+    private final DoubleApprovalDetector doubles;
     private final Certificates certificates;
     private final Certifier certifier;
     private final BackPressure backPressure;
@@ -97,11 +98,11 @@ public final class Finality {
         this.early = new EarlyApprovals(chain);
         this.certificates = new Certificates(stored, step);
         this.backPressure = new BackPressure(chain, pool);
-        this.contents = new PoolView(chain, pool, stored, certificates);
+        this.contents = new MempoolView(chain, pool, stored, certificates);
         this.rebroadcaster = new Rebroadcaster(chain, pool, orphans, certificates, step);
-        this.outputs = new Outputs(chain, pool, locks);
-        this.announcements = new Announcements(chain, outputs, step);
-        this.admission = new PoolAdmission(chain, rules, pool, outputs, orphans);
+        this.outputs = new SpendableOutputs(chain, pool, locks);
+        this.announcements = new FinalityNotifier(chain, outputs, step);
+        this.admission = new MempoolAdmission(chain, rules, pool, outputs, orphans);
         this.handover =
                 new LockHandover(
                         chain,
@@ -113,7 +114,7 @@ public final class Finality {
                         step,
                         this::readmit);
         this.probe = new ApprovalProbe(rules, own);
-        this.doubles = new DoubleApprovals(pool, early, certificates, step);
+        this.doubles = new DoubleApprovalDetector(pool, early, certificates, step);
         this.approvals =
                 new Approvals(
                         chain, rules.chainId(), own, pool, locks, handover, step, this::approved);
@@ -132,11 +133,11 @@ public final class Finality {
                                     ticket, admit(transaction, PaymentSource.CLIENT, true)));
             case FinalityEvent.Gossiped(Transaction transaction, boolean relay) -> {
                 admit(transaction, PaymentSource.PEER, relay);
-                handover.learned(transaction.txid(), transaction);
+                handover.onTransaction(transaction.txid(), transaction);
             }
             case FinalityEvent.Approved(ApprovalBatch batch) -> approved(batch);
             case FinalityEvent.Certified(FinalityCertificate certificate, var transaction) ->
-                    shown(certificate, transaction);
+                    onCertificate(certificate, transaction);
             case FinalityEvent.Reported(LockReport report) -> handover.received(report);
             case FinalityEvent.Recovered stated -> handover.recovered(stated);
             case FinalityEvent.Committed(Block block) -> committed(block);
@@ -150,7 +151,7 @@ public final class Finality {
     }
 
     /** Returns a read-only view of the mempool, for building blocks, voting on them and answering queries. */
-    public PoolView contents() {
+    public MempoolView contents() {
         return contents;
     }
 
@@ -175,7 +176,7 @@ public final class Finality {
     }
 
     /** Requests the next missing payments from a voter whose last response supplied some of its report. */
-    public List<FinalityEffect> askForReported(PublicKey voter) {
+    public List<FinalityEffect> requestReportedPayments(PublicKey voter) {
         return handover.nextRequests(voter);
     }
 
@@ -196,17 +197,17 @@ public final class Finality {
 
     /** Returns this node's latest approvals, for a newly connected masternode that may have missed them. */
     public List<ApprovalBatch> newestApprovals() {
-        return approvals.newest(early.share());
+        return approvals.newest(early.limitPerVoter());
     }
 
     /** Returns a request for transactions that others have approved and this node lacks, if there are any. */
-    public Optional<FinalityEffect> askForUnknown() {
-        return early.question(early.unknown(Rebroadcaster.LIMIT), own.map(Signer::publicKey));
+    public Optional<FinalityEffect> requestUnknownTransactions() {
+        return early.requestFor(early.unknown(Rebroadcaster.LIMIT), own.map(Signer::publicKey));
     }
 
     /** Returns why this masternode currently approves no payments, as a sentence fragment about it. */
-    public Optional<String> obstacle() {
-        return handover.obstacle().or(backPressure::obstacle);
+    public Optional<String> blockedReason() {
+        return handover.blockedReason().or(backPressure::blockedReason);
     }
 
     /** Returns the state of an output, or empty if it does not exist or a block has spent it. */
@@ -220,17 +221,18 @@ public final class Finality {
     }
 
     /** Returns the size of the mempool. */
-    public PoolSize size() {
+    public MempoolSize size() {
         return pool.size();
     }
 
     private void start() {
-        for (Transaction transaction : ParentsFirst.sort(Pool.asManyAsFit(stored.pending()))) {
+        for (Transaction transaction :
+                TopologicalSort.sort(Mempool.asManyAsFit(stored.pending()))) {
             admit(transaction, PaymentSource.STORE, false);
             pool.find(transaction.txid()).ifPresent(PendingTransaction::restoreLock);
         }
         handover.start();
-        step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_EVERY));
+        step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_INTERVAL));
     }
 
     private SubmissionOutcome admit(Transaction transaction, PaymentSource origin, boolean relay) {
@@ -241,14 +243,14 @@ public final class Finality {
             return new SubmissionOutcome.Accepted(txid, isFinal);
         }
         Optional<SubmissionOutcome> busy =
-                origin == PaymentSource.CLIENT ? admission.refusalByLoad() : Optional.empty();
+                origin == PaymentSource.CLIENT ? admission.checkLoad() : Optional.empty();
         return busy.isPresent() ? busy.get() : admitNew(transaction, origin, relay);
     }
 
     private SubmissionOutcome admitNew(
             Transaction transaction, PaymentSource origin, boolean relay) {
         Hash txid = transaction.txid();
-        doubles.look(transaction, txid);
+        doubles.check(transaction, txid);
         boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
         Optional<FinalityCertificate> kept =
                 isOutsideBlocks ? certificates.findPending(txid) : certificates.find(txid);
@@ -261,9 +263,9 @@ public final class Finality {
             return new SubmissionOutcome.Accepted(txid, true);
         }
         if (isFinal) {
-            dropRivals(transaction, txid);
+            dropConflicts(transaction, txid);
         }
-        Optional<SubmissionOutcome> malformed = admission.refusalByForm(transaction);
+        Optional<SubmissionOutcome> malformed = admission.checkWellFormed(transaction);
         if (malformed.isPresent()) {
             return malformed.get();
         }
@@ -272,17 +274,18 @@ public final class Finality {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        for (PendingTransaction orphan : pool.rivals(txid, transaction.spends())) {
+        for (PendingTransaction orphan : pool.conflicts(txid, transaction.spends())) {
             certifier.drop(orphan, "an input is unknown, and " + txid + " spends another");
         }
         pool.add(pending);
-        if (pending.state() instanceof Waiting && !outputs.arePromised(transaction.spends())) {
+        if (pending.state() instanceof Waiting
+                && !outputs.areAvailableOrPending(transaction.spends())) {
             orphans.add(pending);
         }
         for (ApprovalBatch.Entry approval : early.take(txid)) {
             pool.count(pending, approval);
         }
-        kept.ifPresent(proof -> pending.remember(proof, proof.set() == chain.set()));
+        kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
         if (relay) {
             step.add(new FinalityEffect.Relay(transaction));
         }
@@ -296,8 +299,8 @@ public final class Finality {
         return new SubmissionOutcome.Accepted(txid, pending.isFinal());
     }
 
-    private void dropRivals(Transaction transaction, Hash txid) {
-        pool.rivals(txid, transaction.spends()).stream()
+    private void dropConflicts(Transaction transaction, Hash txid) {
+        pool.conflicts(txid, transaction.spends()).stream()
                 .filter(rival -> !rival.isFinal())
                 .forEach(rival -> certifier.drop(rival, "a quorum has approved " + txid));
     }
@@ -305,14 +308,14 @@ public final class Finality {
     /** Readmits a transaction that the previous set approved or may have approved, so the new set approves it. */
     private void readmit(Transaction transaction) {
         Hash txid = transaction.txid();
-        dropRivals(transaction, txid);
+        dropConflicts(transaction, txid);
         admit(transaction, PaymentSource.PEER, false);
         pool.find(txid).ifPresent(certifier::advance);
     }
 
     private void timerFired(FinalityTimer timer) {
         switch (timer) {
-            case APPROVE -> approvals.due();
+            case APPROVE -> approvals.flush();
             case RESEND -> resend();
             case TAKEOVER -> handover.onTimer();
         }
@@ -328,27 +331,27 @@ public final class Finality {
                 pool.count(known.get(), approval);
                 certifier.advance(known.get());
             } else if (!confirmed.contains(txid) && !txid.equals(ApprovalProbe.TXID)) {
-                early.keep(txid, approval);
+                early.add(txid, approval);
                 if (early.voters(txid).size() == chain.members().quorum()) {
                     lacking.add(txid);
                 }
             }
         }
         if (!lacking.isEmpty()) {
-            early.question(lacking, own.map(Signer::publicKey)).ifPresent(step::add);
+            early.requestFor(lacking, own.map(Signer::publicKey)).ifPresent(step::add);
         }
     }
 
     /** Handles a peer's certificate. It decides between conflicting transactions, whichever arrived first. */
-    private void shown(FinalityCertificate certificate, Optional<Transaction> transaction) {
+    private void onCertificate(FinalityCertificate certificate, Optional<Transaction> transaction) {
         Hash txid = certificate.txid();
         if (confirmed.contains(txid)) {
             return;
         }
         Optional<Transaction> body = transaction.filter(shown -> shown.txid().equals(txid));
-        body.ifPresent(known -> handover.learned(txid, known));
+        body.ifPresent(known -> handover.onTransaction(txid, known));
         if (certificate.set() != chain.set()) {
-            handover.shown(certificate, body);
+            handover.onCertificate(certificate, body);
             body.ifPresent(known -> admit(known, PaymentSource.PEER, false));
             return;
         }
@@ -356,7 +359,7 @@ public final class Finality {
         pool.find(txid)
                 .filter(pending -> !pending.isCertified())
                 .ifPresent(pending -> {
-                    pending.show(certificate);
+                    pending.receiveCertificate(certificate);
                     certifier.advance(pending);
                 });
     }
@@ -367,8 +370,8 @@ public final class Finality {
             Hash txid = transaction.txid();
             confirmed.add(txid);
             early.take(txid);
-            pool.find(txid).ifPresent(certifier::forget);
-            for (PendingTransaction rival : pool.rivals(txid, transaction.spends())) {
+            pool.find(txid).ifPresent(certifier::remove);
+            for (PendingTransaction rival : pool.conflicts(txid, transaction.spends())) {
                 certifier.drop(rival, "an input was spent by " + txid);
             }
             for (OutPoint outpoint : transaction.spends()) {
@@ -403,13 +406,13 @@ public final class Finality {
         rebroadcaster
                 .expired(backPressure.lastPause())
                 .forEach(pending -> certifier.drop(pending, "no quorum approved it in time"));
-        approvals.again(rebroadcaster.relay(certifier::advance));
-        rebroadcaster.showOldCertificates();
-        askForUnknown().ifPresent(step::add);
+        approvals.resend(rebroadcaster.relay(certifier::advance));
+        rebroadcaster.broadcastOldCertificates();
+        requestUnknownTransactions().ifPresent(step::add);
         handover.tick();
         if (probe.run(chain.rules())) {
-            approvals.wishProbe();
+            approvals.enqueueProbe();
         }
-        step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_EVERY));
+        step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_INTERVAL));
     }
 }

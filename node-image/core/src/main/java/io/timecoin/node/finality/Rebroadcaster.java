@@ -4,10 +4,10 @@ import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityChain;
 import io.timecoin.node.finality.api.FinalityEffect;
-import io.timecoin.node.finality.pool.Certificates;
-import io.timecoin.node.finality.pool.Orphans;
-import io.timecoin.node.finality.pool.PendingTransaction;
-import io.timecoin.node.finality.pool.Pool;
+import io.timecoin.node.finality.mempool.Certificates;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.Orphans;
+import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /** Periodically rebroadcasts pending transactions and their certificates, and finds the ones that have expired. */
 final class Rebroadcaster {
     /** Delay before an approval is resent; the block that contains its transaction may arrive in the meantime. */
-    private static final Duration AFTER = Duration.ofSeconds(4);
+    private static final Duration RESEND_AFTER = Duration.ofSeconds(4);
 
     /**
      * An uncertified transaction expires after this time; its locks remain and it can be resubmitted. The timeout
@@ -29,7 +29,7 @@ final class Rebroadcaster {
     private static final Duration EXPIRES_AFTER = Duration.ofMinutes(10);
 
     /** An orphan transaction expires after this time. */
-    private static final Duration ORPHANED_FOR = Duration.ofSeconds(30);
+    private static final Duration ORPHAN_EXPIRES_AFTER = Duration.ofSeconds(30);
 
     /** Maximum number of transactions resent or requested per round; the rest follow two seconds later. */
     static final int LIMIT = 500;
@@ -41,23 +41,23 @@ final class Rebroadcaster {
      * Approvals of certified transactions that all masternodes together resend per round. They only show a returning
      * node what it lacks, and last the whole block interval, so their traffic must not grow with the set.
      */
-    private static final int CERTIFIED_AT_ONCE = 2_000;
+    private static final int MAX_CERTIFIED_PER_ROUND = 2_000;
 
     /**
      * Maximum certificates of ended sets sent per round. Each is about ten times the size of its transaction, every
      * pending transaction may have one after a set change, and few of them resolve a conflict.
      */
-    private static final int SHOWN_AT_ONCE = 16;
+    private static final int MAX_OLD_CERTIFICATES_PER_ROUND = 16;
 
     private final FinalityChain chain;
-    private final Pool pool;
+    private final Mempool pool;
     private final Orphans orphans;
     private final Certificates certificates;
     private final Step<FinalityEffect> step;
 
     Rebroadcaster(
             FinalityChain chain,
-            Pool pool,
+            Mempool pool,
             Orphans orphans,
             Certificates certificates,
             Step<FinalityEffect> step) {
@@ -85,11 +85,11 @@ final class Rebroadcaster {
      * @return the transactions, including some certified ones, whose approval this node should resend
      */
     List<Hash> relay(Consumer<PendingTransaction> due) {
-        int share = Math.clamp(CERTIFIED_AT_ONCE / chain.members().size(), 1, LIMIT);
+        int share = Math.clamp(MAX_CERTIFIED_PER_ROUND / chain.members().size(), 1, LIMIT);
         List<PendingTransaction> repeated =
-                new ArrayList<>(longestUnsent(PendingTransaction::isCertified, share));
+                new ArrayList<>(leastRecentlySent(PendingTransaction::isCertified, share));
         List<PendingTransaction> relayed =
-                withinLimit(longestUnsent(pending -> !pending.isCertified(), LIMIT));
+                withinLimit(leastRecentlySent(pending -> !pending.isCertified(), LIMIT));
         repeated.addAll(relayed);
         repeated.forEach(pending -> pending.sent(step.now()));
         List<Hash> approved =
@@ -105,30 +105,32 @@ final class Rebroadcaster {
     }
 
     /** Broadcasts certificates of ended sets to peers that may lack them, least recently sent first. */
-    void showOldCertificates() {
+    void broadcastOldCertificates() {
         withinLimit(
                         pool.all().stream()
                                 .filter(pending ->
-                                        !pending.isCertified() && isDue(pending.shownAt()))
+                                        !pending.isCertified()
+                                                && isDue(pending.certificateSentAt()))
                                 .filter(PendingTransaction::isFinal)
-                                .sorted(Comparator.comparing(PendingTransaction::shownAt))
-                                .limit(SHOWN_AT_ONCE)
+                                .sorted(Comparator.comparing(PendingTransaction::certificateSentAt))
+                                .limit(MAX_OLD_CERTIFICATES_PER_ROUND)
                                 .toList())
-                .forEach(this::show);
+                .forEach(this::broadcastCertificate);
     }
 
-    private void show(PendingTransaction pending) {
+    private void broadcastCertificate(PendingTransaction pending) {
         certificates
                 .find(pending.txid())
                 .ifPresent(old -> step.add(new FinalityEffect.Show(pending.transaction(), old)));
-        pending.shownAt(step.now());
+        pending.certificateSentAt(step.now());
     }
 
     private boolean isDue(Instant last) {
-        return !last.plus(AFTER).isAfter(step.now());
+        return !last.plus(RESEND_AFTER).isAfter(step.now());
     }
 
-    private List<PendingTransaction> longestUnsent(Predicate<PendingTransaction> kind, int limit) {
+    private List<PendingTransaction> leastRecentlySent(
+            Predicate<PendingTransaction> kind, int limit) {
         return pool.all().stream()
                 .filter(pending -> kind.test(pending) && isDue(pending.sentAt()))
                 .sorted(Comparator.comparing(PendingTransaction::sentAt))
@@ -151,7 +153,7 @@ final class Rebroadcaster {
         Instant arrived = pending.arrivedAt();
         Instant end =
                 orphans.contains(pending)
-                        ? arrived.plus(ORPHANED_FOR)
+                        ? arrived.plus(ORPHAN_EXPIRES_AFTER)
                         : (arrived.isAfter(lastPause) ? arrived : lastPause).plus(EXPIRES_AFTER);
         return !pending.isFinal() && end.isBefore(step.now());
     }

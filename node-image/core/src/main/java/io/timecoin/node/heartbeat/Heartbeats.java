@@ -32,16 +32,16 @@ public final class Heartbeats {
     static final int WITNESSES = 16;
 
     /** The number of witnesses that verify a heartbeat, unless the quorum is smaller. */
-    private static final int NEEDED = 3;
+    private static final int REQUIRED_WITNESSES = 3;
 
     /** The number of witnesses that send their attestation, which tolerates two failures. */
-    private static final int SENDERS = NEEDED + 2;
+    private static final int SENDERS = REQUIRED_WITNESSES + 2;
 
     /** The longest heartbeat interval: three fit into the time for which a heartbeat is valid. */
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(60);
 
-    private static final Duration SHORTEST = Duration.ofSeconds(5);
-    private static final int BLOCKS = 5;
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
+    private static final int BLOCKS_PER_INTERVAL = 5;
 
     private final Signer own;
     private final SignatureVerifier signatures;
@@ -69,11 +69,11 @@ public final class Heartbeats {
 
     /** Five block intervals, between 5 s and a minute, so that a test network detects absent nodes sooner. */
     private static Duration intervalOf(Duration blockInterval) {
-        Duration blocks = blockInterval.multipliedBy(BLOCKS);
-        if (blocks.compareTo(LONGEST) > 0) {
-            return LONGEST;
+        Duration blocks = blockInterval.multipliedBy(BLOCKS_PER_INTERVAL);
+        if (blocks.compareTo(MAX_INTERVAL) > 0) {
+            return MAX_INTERVAL;
         }
-        return blocks.compareTo(SHORTEST) < 0 ? SHORTEST : blocks;
+        return blocks.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : blocks;
     }
 
     /** Time between two heartbeats. */
@@ -93,7 +93,7 @@ public final class Heartbeats {
      * Sets this node's registration while it is a standby. A standby signs heartbeats too. It receives no attestations,
      * so it treats a voter's heartbeat as verified by the signature alone.
      */
-    public void standBy(Optional<Member> registration) {
+    public void setStandby(Optional<Member> registration) {
         ownStandby = registration;
     }
 
@@ -106,7 +106,7 @@ public final class Heartbeats {
         members.members().forEach(member -> record(member.publicKey()).tick(now));
         Optional<Heartbeat.Signed> ofVoter =
                 members.find(own.publicKey()).map(member -> beat(member, now));
-        ofVoter.map(Heartbeat.Signed::heartbeat).ifPresent(this::take);
+        ofVoter.map(Heartbeat.Signed::heartbeat).ifPresent(this::store);
         return ofVoter.or(() -> ownStandby.map(member -> beat(member, now)));
     }
 
@@ -137,7 +137,7 @@ public final class Heartbeats {
         if (!valid) {
             return Optional.empty();
         }
-        take(heartbeat);
+        store(heartbeat);
         return attest(heartbeat, now);
     }
 
@@ -147,7 +147,7 @@ public final class Heartbeats {
     }
 
     /** Whether the attestation has been counted or is waiting for its heartbeat. */
-    public boolean isTaken(Attestation attestation) {
+    public boolean isRecorded(Attestation attestation) {
         PublicKey witness = attestation.publicKey();
         PublicKey author = authors.get(attestation.heartbeat());
         return author == null
@@ -155,7 +155,7 @@ public final class Heartbeats {
                 : record(author).hasWitness(witness);
     }
 
-    private void take(Heartbeat heartbeat) {
+    private void store(Heartbeat heartbeat) {
         PublicKey author = heartbeat.publicKey();
         Hash hash = heartbeat.hash();
         HeartbeatRecord record = record(author);
@@ -167,7 +167,7 @@ public final class Heartbeats {
                 record.addWitness(witness);
             }
         });
-        record.verify(needed());
+        record.verify(requiredWitnesses());
     }
 
     private Optional<Attestation.Signed> attest(Heartbeat heartbeat, Instant now) {
@@ -183,7 +183,7 @@ public final class Heartbeats {
                                     self.publicKey());
                     HeartbeatRecord record = record(heartbeat.publicKey());
                     record.addWitness(self.publicKey());
-                    record.verify(needed());
+                    record.verify(requiredWitnesses());
                     return new Attestation.Signed(attestation, own.sign(attestation.signedBytes()));
                 });
     }
@@ -206,19 +206,19 @@ public final class Heartbeats {
         boolean known = author.filter(key -> record(key).hasWitness(sender)).isPresent();
         if (!known && signatures.verify(sender, attestation.signedBytes(), message.signature())) {
             author.ifPresentOrElse(
-                    key -> witnessed(key, attestation), () -> keepEarly(attestation));
+                    key -> witnessed(key, attestation), () -> bufferEarly(attestation));
         }
     }
 
     private void witnessed(PublicKey author, Attestation attestation) {
         if (isWitness(attestation.publicKey(), author, attestation.heartbeat())) {
             record(author).addWitness(attestation.publicKey());
-            record(author).verify(needed());
+            record(author).verify(requiredWitnesses());
         }
     }
 
     /** Buffers an early attestation. An honest witness sends at most one per voter in an interval. */
-    private void keepEarly(Attestation attestation) {
+    private void bufferEarly(Attestation attestation) {
         SortedMap<Hash, Attestation> waiting =
                 early.computeIfAbsent(attestation.publicKey(), _ -> new TreeMap<>());
         waiting.values().removeIf(other -> other.timestamp() + age() < attestation.timestamp());
@@ -274,8 +274,8 @@ public final class Heartbeats {
     }
 
     /** Returns the number of witnesses that verify a heartbeat: min(3, quorum − 1), or 0 on a standby. */
-    private int needed() {
-        return ownStandby.isPresent() ? 0 : Math.min(NEEDED, members.quorum() - 1);
+    private int requiredWitnesses() {
+        return ownStandby.isPresent() ? 0 : Math.min(REQUIRED_WITNESSES, members.quorum() - 1);
     }
 
     private HeartbeatRecord record(PublicKey key) {

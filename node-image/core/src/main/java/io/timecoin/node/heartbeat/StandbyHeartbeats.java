@@ -24,7 +24,7 @@ public final class StandbyHeartbeats {
     private static final int LAG_BLOCKS = 2;
 
     /** The newest heartbeat of one standby, and when it arrived. */
-    private record Heard(Heartbeat.Signed newest, Instant at) {}
+    private record Received(Heartbeat.Signed newest, Instant at) {}
 
     /** An unbroken run of heartbeats from the head. */
     private record Run(Instant since, Instant last) {}
@@ -32,7 +32,7 @@ public final class StandbyHeartbeats {
     private final SignatureVerifier signatures;
     private final Duration longestGap;
     private final Function<PublicKey, Optional<Member>> standbys;
-    private final SortedMap<PublicKey, Heard> heard = new TreeMap<>();
+    private final SortedMap<PublicKey, Received> heard = new TreeMap<>();
     private final SortedMap<PublicKey, Run> runs = new TreeMap<>();
     private final SortedMap<PublicKey, Long> heights = new TreeMap<>();
     private final SortedSet<PublicKey> relayed = new TreeSet<>();
@@ -53,7 +53,7 @@ public final class StandbyHeartbeats {
         Heartbeat heartbeat = message.heartbeat();
         PublicKey author = heartbeat.publicKey();
         Optional<Heartbeat.Signed> newest =
-                Optional.ofNullable(heard.get(author)).map(Heard::newest);
+                Optional.ofNullable(heard.get(author)).map(Received::newest);
         if (!heartbeat.isTimely(now)) {
             return false;
         }
@@ -72,7 +72,7 @@ public final class StandbyHeartbeats {
                                 .isEmpty()
                         && signatures.verify(author, heartbeat.signedBytes(), message.signature());
         if (valid) {
-            heard.put(author, new Heard(message, now));
+            heard.put(author, new Received(message, now));
             relayed.remove(author);
         }
         return valid;
@@ -84,8 +84,8 @@ public final class StandbyHeartbeats {
      *
      * @param head the height of this node
      */
-    public void toldHeight(PublicKey standby, long height, long head) {
-        Heard last = heard.get(standby);
+    public void heightReported(PublicKey standby, long height, long head) {
+        Received last = heard.get(standby);
         if (last == null) {
             return;
         }
@@ -111,7 +111,7 @@ public final class StandbyHeartbeats {
 
     /** When the standby's newest heartbeat arrived; empty if none has since this process started. */
     public Optional<Instant> lastHeard(PublicKey standby) {
-        return Optional.ofNullable(heard.get(standby)).map(Heard::at);
+        return Optional.ofNullable(heard.get(standby)).map(Received::at);
     }
 
     /** The height that the standby reported last; 0 for none. */

@@ -5,6 +5,7 @@ import io.timecoin.node.chain.LittleEndian;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.peers.api.PeerSettings;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -2,9 +2,10 @@ package io.timecoin.node.peers;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.peers.api.ConfiguredPeer;
 import java.util.Optional;
 
-/** An address that this node wants to connect to. Mutable, owned by {@link Dialling}. */
+/** An address that this node wants to connect to. Mutable, owned by {@link Dialer}. */
 final class DialTarget {
     /** The dial state of the address. */
     enum State {

@@ -1,6 +1,7 @@
 package io.timecoin.node.peers;
 
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.peers.api.CloseReason;
 
 /**
  * Decides which of two ready connections to one peer is kept (protocol.md, Handshake). Both sides agree. The side that

@@ -1,7 +1,11 @@
 package io.timecoin.node.peers;
 
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.node.peers.HandshakeResult.Refused;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.PeerEffect;
+import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.handshake.HandshakeResult.Refused;
 import io.timecoin.node.step.Step;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,7 +30,7 @@ final class InboundPolicy {
     private static final int HANDSHAKE_SHARE = 10;
 
     /** A banned address may run one handshake at a time, so that a voter there can still authenticate. */
-    private static final int UNPROVEN_OF_BANNED = 1;
+    private static final int MAX_HANDSHAKES_WHILE_BANNED = 1;
 
     private record Faults(int count, Instant last, Instant bannedUntil) {}
 
@@ -45,11 +49,14 @@ final class InboundPolicy {
     }
 
     /** Returns the rejection of a new connection that may not start its handshake. */
-    Optional<Refused> judgeOpening(Session opened, Collection<Session> others, Instant now) {
+    Optional<Refused> checkNewConnection(Session opened, Collection<Session> others, Instant now) {
         String host = opened.remote.host();
         int limit =
-                isBanned(host, now) ? UNPROVEN_OF_BANNED : settings.slots().unprovenPerAddress();
-        long unproven = count(others, session -> !session.isProven() && isOf(host, session));
+                isBanned(host, now)
+                        ? MAX_HANDSHAKES_WHILE_BANNED
+                        : settings.slots().unprovenPerAddress();
+        long unproven =
+                count(others, session -> !session.isHandshakeComplete() && isOf(host, session));
         if (unproven < limit) {
             return Optional.empty();
         }
@@ -62,17 +69,18 @@ final class InboundPolicy {
     }
 
     /** Returns the oldest inbound connection still in its handshake, to evict it if all slots are taken. */
-    Optional<Session> toMakeRoom(Collection<Session> sessions) {
+    Optional<Session> evictionCandidate(Collection<Session> sessions) {
         if (count(sessions, session -> true) < settings.slots().inbound()) {
             return Optional.empty();
         }
         return sessions.stream()
-                .filter(session -> !session.isOutbound() && !session.isProven())
+                .filter(session -> !session.isOutbound() && !session.isHandshakeComplete())
                 .min(Comparator.comparing(session -> session.id));
     }
 
     /** Returns the rejection of a peer that has completed its handshake but may not stay connected. */
-    Optional<Refused> judgeProven(Session proven, Collection<Session> sessions, Instant now) {
+    Optional<Refused> checkAfterHandshake(
+            Session proven, Collection<Session> sessions, Instant now) {
         if (proven.isOutbound() || isMember(proven)) {
             return Optional.empty();
         }
@@ -81,12 +89,13 @@ final class InboundPolicy {
             return Optional.of(banned(host));
         }
         Predicate<Session> stranger =
-                session -> session != proven && session.isProven() && !isMember(session);
+                session -> session != proven && session.isHandshakeComplete() && !isMember(session);
         if (count(sessions, stranger.and(session -> isOf(host, session)))
                 >= settings.slots().strangersPerAddress()) {
-            return Optional.of(new Refused(CloseReason.NO_SLOT, "too many connections from " + host));
+            return Optional.of(
+                    new Refused(CloseReason.NO_SLOT, "too many connections from " + host));
         }
-        if (count(sessions, stranger) >= strangerSlots()) {
+        if (count(sessions, stranger) >= nonVoterSlots()) {
             return Optional.of(
                     new Refused(
                             CloseReason.NO_SLOT, "the remaining slots are kept for masternodes"));
@@ -96,7 +105,7 @@ final class InboundPolicy {
 
     /** Records a fault against the connection's address, and bans the address at the threshold. */
     void onFault(Session session, Instant now) {
-        if (session.isOutbound() || (session.isProven() && isMember(session))) {
+        if (session.isOutbound() || (session.isHandshakeComplete() && isMember(session))) {
             return;
         }
         String host = session.remote.host();
@@ -106,13 +115,13 @@ final class InboundPolicy {
         boolean bans = count >= settings.bans().faults();
         Instant until = bans ? now.plus(settings.bans().duration()) : before.bannedUntil();
         faultyHosts.put(host, new Faults(bans ? 0 : count, now, until));
-        forgetOldest();
+        evictOldest();
         if (bans) {
             out.add(new PeerReport.AddressBanned(host, settings.bans().duration()));
         }
     }
 
-    private void forgetOldest() {
+    private void evictOldest() {
         if (faultyHosts.size() > MAX_FAULTY_HOSTS) {
             faultyHosts.entrySet().stream()
                     .min(Comparator.comparing(entry -> entry.getValue().last()))
@@ -130,7 +139,7 @@ final class InboundPolicy {
         return session.nodeId().filter(members::contains).isPresent();
     }
 
-    private long strangerSlots() {
+    private long nonVoterSlots() {
         int inbound = settings.slots().inbound();
         return (long) inbound - members.size() - inbound / HANDSHAKE_SHARE;
     }

@@ -12,7 +12,7 @@ final class Keepalive {
     private long nonce;
     private Optional<Instant> unanswered = Optional.empty();
     private boolean silentSincePing;
-    private boolean heard;
+    private boolean hasReceivedTraffic;
     private Optional<Duration> roundTrip = Optional.empty();
     private Optional<Duration> clockOffset = Optional.empty();
     private long pongs;
@@ -29,7 +29,7 @@ final class Keepalive {
     /** Records any inbound traffic. */
     void onTraffic() {
         silentSincePing = false;
-        heard = true;
+        hasReceivedTraffic = true;
         missed = 0;
     }
 
@@ -57,8 +57,8 @@ final class Keepalive {
     }
 
     /** Whether any traffic has arrived, which shows that the peer accepted the connection too. */
-    boolean heard() {
-        return heard;
+    boolean hasReceivedTraffic() {
+        return hasReceivedTraffic;
     }
 
     Optional<Duration> roundTrip() {

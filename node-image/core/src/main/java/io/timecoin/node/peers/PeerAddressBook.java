@@ -41,11 +41,11 @@ final class PeerAddressBook {
     }
 
     /** Adds an unverified address that a peer has gossiped. */
-    void onTold(PeerAddress address) {
+    void onGossiped(PeerAddress address) {
         if (entries.containsKey(address)) {
             return;
         }
-        if (entries.size() >= capacity && !makeRoom(entry -> entry.failures() > 0)) {
+        if (entries.size() >= capacity && !evictWorst(entry -> entry.failures() > 0)) {
             return;
         }
         entries.put(address, new Entry(address, Optional.empty(), Optional.empty(), 0));
@@ -57,7 +57,7 @@ final class PeerAddressBook {
         Optional<Entry> before = Optional.ofNullable(entries.remove(address));
         entries.values().removeIf(entry -> entry.id().equals(id));
         if (entries.size() >= capacity) {
-            makeRoom(entry -> true);
+            evictWorst(entry -> true);
         }
         // Claiming another node's address must not hide it: a dial reveals who is really there.
         boolean disputed = before.filter(entry -> !entry.id().equals(id)).isPresent();
@@ -73,7 +73,7 @@ final class PeerAddressBook {
     /** Records a completed handshake with a peer that can be dialled at this address. */
     void onContact(PeerAddress address, Optional<NodeId> id, Instant now) {
         if (!entries.containsKey(address) && entries.size() >= capacity) {
-            makeRoom(entry -> true);
+            evictWorst(entry -> true);
         }
         entries.put(address, new Entry(address, id, Optional.of(now), 0));
     }
@@ -116,7 +116,7 @@ final class PeerAddressBook {
         return entries.size();
     }
 
-    private boolean makeRoom(Predicate<Entry> mayGo) {
+    private boolean evictWorst(Predicate<Entry> mayGo) {
         Optional<Entry> worst = entries.values().stream().filter(mayGo).max(Entry.BEST_FIRST);
         worst.ifPresent(entry -> entries.remove(entry.address()));
         return worst.isPresent();

@@ -1,5 +1,8 @@
 package io.timecoin.node.peers;
 
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEffect;
+import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.step.Step;
 
 /** The state that the components of the peer table share. */
@@ -9,26 +12,26 @@ record PeerContext(
         Sessions sessions,
         InboundPolicy inbound,
         PeerAddressBook book,
-        Dialling dialling,
-        PeerSearch search,
+        Dialer dialer,
+        PeerDiscovery search,
         PeerCounts counts,
-        DuplicateKeys twins,
+        DuplicateKeyReports duplicateKeys,
         Step<PeerEffect> out) {
     static PeerContext create(PeerSettings settings, LocalNode local) {
         Step<PeerEffect> out = new Step<>();
         Sessions sessions = new Sessions();
         PeerAddressBook book = new PeerAddressBook(settings.candidates().maxKnown());
-        Dialling dialling = new Dialling(local, settings, sessions::connected, book, out);
+        Dialer dialer = new Dialer(local, settings, sessions::connected, book, out);
         return new PeerContext(
                 settings,
                 local,
                 sessions,
                 new InboundPolicy(settings, out),
                 book,
-                dialling,
-                new PeerSearch(local, settings, sessions, dialling, out),
+                dialer,
+                new PeerDiscovery(local, settings, sessions, dialer, out),
                 new PeerCounts(),
-                new DuplicateKeys(),
+                new DuplicateKeyReports(),
                 out);
     }
 }

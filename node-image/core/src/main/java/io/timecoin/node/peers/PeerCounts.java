@@ -1,6 +1,7 @@
 package io.timecoin.node.peers;
 
-import io.timecoin.node.peers.PeersSnapshot.PeerCounters;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerCounters;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

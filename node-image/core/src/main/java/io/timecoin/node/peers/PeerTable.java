@@ -4,8 +4,19 @@ import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.SignatureVerifier;
-import io.timecoin.node.peers.HandshakeResult.Refused;
-import io.timecoin.node.peers.PeersSnapshot.PeerStatus;
+import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEffect;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeerTimer;
+import io.timecoin.node.peers.api.PeersSnapshot;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerStatus;
+import io.timecoin.node.peers.handshake.HandshakeResult.Refused;
+import io.timecoin.node.peers.handshake.HandshakeRules;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
@@ -32,9 +43,9 @@ public final class PeerTable {
     private final PeerContext context;
     private final Sessions sessions;
     private final ReadyPeers readyPeers;
-    private final Handshakes handshakes;
-    private final PeerMessages messages;
-    private final KnownAddresses addresses;
+    private final HandshakeDriver handshakes;
+    private final PeerMessageHandler messages;
+    private final AddressAdvertiser addresses;
 
     /** Creates an empty table; the configured peer list arrives as an event. */
     public PeerTable(
@@ -45,16 +56,16 @@ public final class PeerTable {
         this.context = PeerContext.create(settings, local);
         this.sessions = context.sessions();
         this.readyPeers = new ReadyPeers(context);
-        this.addresses = new KnownAddresses(context);
+        this.addresses = new AddressAdvertiser(context);
         this.handshakes =
-                new Handshakes(
+                new HandshakeDriver(
                         context,
                         new HandshakeRules(local, addresses::own, settings.encryption(), verifier),
                         readyPeers);
 
-        this.messages = new PeerMessages(context, readyPeers, addresses);
+        this.messages = new PeerMessageHandler(context, readyPeers, addresses);
         context.inbound().setMembers(members);
-        context.dialling().setMembers(members);
+        context.dialer().setMembers(members);
         context.search().setMembers(members);
     }
 
@@ -73,10 +84,10 @@ public final class PeerTable {
             case PeerEvent.ConnectionClosed(ConnectionId id, String reason) ->
                     sessions.find(id).ifPresent(session -> onClosed(session, reason, now));
             case PeerEvent.DialFailed(PeerAddress address, String reason) ->
-                    context.dialling().onFailure(address, reason);
+                    context.dialer().onFailure(address, reason);
             case PeerEvent.TimerFired(PeerTimer timer) -> onTimer(timer, now);
             case PeerEvent.PeersConfigured(List<ConfiguredPeer> peers) -> {
-                context.dialling().configure(peers);
+                context.dialer().configure(peers);
                 context.search().begin();
             }
             case PeerEvent.Announced(ConnectionId from, NodeId member, String address) ->
@@ -84,21 +95,21 @@ public final class PeerTable {
                             .ifPresent(session -> addresses.onAnnounced(session, member, address));
             case PeerEvent.Advertised(List<ConfiguredPeer> advertised) -> {
                 addresses.advertise(advertised);
-                messages.tellAddresses();
+                messages.broadcastAddresses();
             }
             case PeerEvent.MembersChanged changed -> {
                 context.inbound().setMembers(changed.members());
-                context.dialling().setMembers(changed.members());
+                context.dialer().setMembers(changed.members());
                 context.search().membersChanged(changed.members());
             }
         }
-        context.dialling().dialQueued();
+        context.dialer().dialQueued();
         return context.out().end();
     }
 
     /** Whether dials are queued, here or probably on peers. If so, an unconnected peer may still be reachable. */
     public boolean isDialling(Instant now) {
-        return context.dialling().isBusy(now);
+        return context.dialer().isBusy(now);
     }
 
     /** Returns the peer at the other end of a ready connection. */
@@ -108,17 +119,17 @@ public final class PeerTable {
 
     /** Whether the peer is in the configured peer list. */
     public boolean isConfigured(ConnectionId connection) {
-        return sessions.find(connection).flatMap(context.dialling()::configured).isPresent();
+        return sessions.find(connection).flatMap(context.dialer()::configured).isPresent();
     }
 
     /** Whether any peer is configured. */
     public boolean hasConfiguredPeers() {
-        return context.dialling().hasConfigured();
+        return context.dialer().hasConfigured();
     }
 
     /** Returns the status of a ready connection. */
     public Optional<PeerStatus> status(ConnectionId connection) {
-        return sessions.find(connection).filter(Session::isProven).map(Session::status);
+        return sessions.find(connection).filter(Session::isHandshakeComplete).map(Session::status);
     }
 
     /** Returns the active connection to a node. */
@@ -143,15 +154,15 @@ public final class PeerTable {
     }
 
     /** Records that the peer has the block at this height. */
-    public void learnedHeight(ConnectionId connection, long height) {
+    public void updateHeight(ConnectionId connection, long height) {
         sessions.find(connection)
                 .filter(session -> session.height.orElse(-1) < height)
                 .ifPresent(session -> session.height = OptionalLong.of(height));
     }
 
     /** Returns the peers that have recently seen another process with this node's key. */
-    public Set<NodeId> twinWitnesses(Instant now) {
-        return context.twins().witnesses(now);
+    public Set<NodeId> duplicateKeyReporters(Instant now) {
+        return context.duplicateKeys().reporters(now);
     }
 
     /** Returns this node's advertised address, or else its listen address, if known. */
@@ -160,26 +171,26 @@ public final class PeerTable {
     }
 
     /** Returns seed addresses for nodes joining the network; empty if no address is known. */
-    public List<PeerAddress> entrances() {
-        return addresses.entrances();
+    public List<PeerAddress> seedAddresses() {
+        return addresses.seedAddresses();
     }
 
     /** Returns the peers whose connections repeatedly close early, sorted by address. */
     public List<FlappingPeer> flapping(Instant now) {
-        return context.dialling().flapping(now);
+        return context.dialer().flapping(now);
     }
 
     /** Returns the peer state for {@code /status} and metrics. */
     public PeersSnapshot snapshot() {
         return new PeersSnapshot(
                 sessions.ready().stream().map(Session::status).sorted(BY_NODE).toList(),
-                context.dialling().missing(),
+                context.dialer().missing(),
                 context.counts().counters(),
                 context.book().size());
     }
 
     private void onMessage(Session session, Message message, Instant now) {
-        if (session.isProven()) {
+        if (session.isHandshakeComplete()) {
             messages.onMessage(session, message, now);
         } else {
             handshakes.advance(session, message, now);
@@ -188,15 +199,15 @@ public final class PeerTable {
 
     private void onBadLine(Session session, LineFault fault, String detail, Instant now) {
         context.out().add(new PeerReport.LineRefused(session.id, session.remote, fault, detail));
-        if (session.isProven()) {
+        if (session.isHandshakeComplete()) {
             messages.onBadLine(session, fault, detail, now);
         } else {
-            handshakes.fail(session, new Refused(PeerMessages.reason(fault), detail), now);
+            handshakes.fail(session, new Refused(PeerMessageHandler.reason(fault), detail), now);
         }
     }
 
     private void onClosed(Session session, String reason, Instant now) {
-        if (session.isProven()) {
+        if (session.isHandshakeComplete()) {
             readyPeers.onClosed(session, reason, now);
         } else {
             handshakes.onClosed(session, reason, now);
@@ -207,14 +218,14 @@ public final class PeerTable {
         switch (timer) {
             case PeerTimer.HandshakeDeadline(ConnectionId id) ->
                     sessions.find(id)
-                            .filter(session -> !session.isProven())
+                            .filter(session -> !session.isHandshakeComplete())
                             .ifPresent(session -> handshakes.onDeadline(session, now));
             case PeerTimer.PingDue(ConnectionId id) ->
                     sessions.find(id).ifPresent(session -> readyPeers.onPingDue(session, now));
             case PeerTimer.RetirementDeadline(ConnectionId id) ->
                     sessions.find(id).ifPresent(readyPeers::onRetirementDeadline);
-            case PeerTimer.DialDue(PeerAddress address) -> context.dialling().onDue(address);
-            case PeerTimer.DialWindowDue() -> context.dialling().onWindowDue();
+            case PeerTimer.DialDue(PeerAddress address) -> context.dialer().onDue(address);
+            case PeerTimer.DialWindowDue() -> context.dialer().onWindowDue();
             case PeerTimer.CandidatesDue() -> context.search().onDue();
         }
     }

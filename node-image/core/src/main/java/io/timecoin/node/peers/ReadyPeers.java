@@ -3,6 +3,12 @@ package io.timecoin.node.peers;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.DuplicateConnections.Verdict;
 import io.timecoin.node.peers.Session.Phase;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerEffect;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerTimer;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
@@ -18,43 +24,44 @@ final class ReadyPeers {
     private final PeerContext context;
     private final Sessions sessions;
     private final Step<PeerEffect> out;
-    private final PeerNames names;
+    private final PeerInfoFactory names;
 
     ReadyPeers(PeerContext context) {
         this.context = context;
         this.sessions = context.sessions();
         this.out = context.out();
-        this.names = new PeerNames(context.dialling());
+        this.names = new PeerInfoFactory(context.dialer());
     }
 
     /** Adds a connection whose handshake has just completed. */
     void add(Session session, Instant now) {
         session.phase = Phase.READY;
         session.readyAt = now;
-        context.dialling().onReady(session);
+        context.dialer().onReady(session);
         PeerInfo peer = names.describe(session);
         session.peer = Optional.of(peer);
         names.dialAddress(session)
                 .ifPresent(address -> context.book().onContact(address, session.nodeId(), now));
         context.counts().completed();
-        context.dialling().onHandshakeCompleted(session);
+        context.dialer().onHandshakeCompleted(session);
         out.add(new PeerReport.HandshakeCompleted(session.id, peer, session.age(now)));
         session.nodeId()
                 .flatMap(sessions::current)
-                .ifPresentOrElse(older -> resolve(older, session, now), () -> use(session, now));
+                .ifPresentOrElse(
+                        older -> resolve(older, session, now), () -> activate(session, now));
     }
 
     /** Closes a ready connection from this side. */
     void close(Session session, CloseReason reason, String detail, Instant now) {
         sessions.remove(session);
         out.add(new PeerEffect.Close(session.id, reason, detail));
-        settle(session, reason, detail, now);
+        handleDisconnect(session, reason, detail, now);
     }
 
     /** Called when the peer or the network closes a ready connection. */
     void onClosed(Session session, String detail, Instant now) {
         sessions.remove(session);
-        settle(session, CloseReason.CONNECTION_LOST, detail, now);
+        handleDisconnect(session, CloseReason.CONNECTION_LOST, detail, now);
     }
 
     /** Closes a retired duplicate connection that the peer has not closed in time. */
@@ -65,7 +72,7 @@ final class ReadyPeers {
     }
 
     /** Returns the active connection to this session's peer. */
-    ConnectionId inUse(Session session) {
+    ConnectionId activeConnection(Session session) {
         return session.phase == Phase.READY
                 ? session.id
                 : session.nodeId().flatMap(sessions::current).orElse(session).id;
@@ -84,13 +91,13 @@ final class ReadyPeers {
                 return;
             }
         }
-        context.dialling().onOpen(session);
+        context.dialer().onOpen(session);
         ping(session, now);
     }
 
-    private void use(Session session, Instant now) {
+    private void activate(Session session, Instant now) {
         session.phase = Phase.READY;
-        session.nodeId().ifPresent(id -> sessions.use(id, session));
+        session.nodeId().ifPresent(id -> sessions.activate(id, session));
         out.add(new PeerEffect.PeerReady(session.id, session.peer.orElseThrow()));
         boolean dialledByReference = session.hello.isEmpty() && !session.isOutbound();
         if (dialledByReference) {
@@ -127,7 +134,7 @@ final class ReadyPeers {
             endDuplicate(verdict);
         }
         if (handover) {
-            use(newer, now);
+            activate(newer, now);
         }
     }
 
@@ -156,8 +163,8 @@ final class ReadyPeers {
                 .forEach(retired -> discard(retired, CloseReason.EARLIER_START));
         if (!wasInUse) {
             // The earlier process is still running: it has just connected.
-            out.add(new PeerEffect.Send(ended.id, DuplicateKeys.notice()));
-            out.add(new PeerEffect.Send(verdict.kept().id, DuplicateKeys.notice()));
+            out.add(new PeerEffect.Send(ended.id, DuplicateKeyReports.notice()));
+            out.add(new PeerEffect.Send(verdict.kept().id, DuplicateKeyReports.notice()));
         }
         discard(ended, CloseReason.EARLIER_START);
         if (wasInUse) {
@@ -169,10 +176,12 @@ final class ReadyPeers {
     private void discard(Session session, CloseReason reason) {
         sessions.remove(session);
         context.counts().closed(reason);
-        out.add(new PeerEffect.Close(session.id, reason, "another connection to this peer is kept"));
+        out.add(
+                new PeerEffect.Close(
+                        session.id, reason, "another connection to this peer is kept"));
     }
 
-    private void settle(Session session, CloseReason reason, String detail, Instant now) {
+    private void handleDisconnect(Session session, CloseReason reason, String detail, Instant now) {
         if (session.phase == Phase.RETIRED) {
             context.counts().closed(CloseReason.DUPLICATE);
             return;
@@ -182,9 +191,9 @@ final class ReadyPeers {
         List<Session> retired = session.nodeId().map(sessions::retired).orElse(List.of());
         if (retired.isEmpty()) {
             reportLost(session, reason, detail);
-            context.dialling().onLost(session, detail);
+            context.dialer().onLost(session, detail);
         } else {
-            use(retired.getFirst(), now);
+            activate(retired.getFirst(), now);
         }
     }
 

@@ -3,7 +3,11 @@ package io.timecoin.node.peers;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.node.peers.PeersSnapshot.PeerStatus;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerStatus;
+import io.timecoin.node.peers.handshake.LinkState;
 import io.timecoin.node.wire.NodeHello;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +41,7 @@ final class Session {
     /** Number of times the handshake timeout has been extended under load. */
     int extensions;
 
-    Link link = new Link.Plain();
+    LinkState link = new LinkState.Plain();
     Optional<NodeHello> hello = Optional.empty();
     Optional<PeerInfo> peer = Optional.empty();
     Instant readyAt;
@@ -64,7 +68,7 @@ final class Session {
     }
 
     /** Whether the handshake is complete. */
-    boolean isProven() {
+    boolean isHandshakeComplete() {
         return phase == Phase.READY || phase == Phase.RETIRED;
     }
 

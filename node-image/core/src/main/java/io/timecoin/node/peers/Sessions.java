@@ -3,6 +3,7 @@ package io.timecoin.node.peers;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.Session.Phase;
+import io.timecoin.node.peers.api.ConnectionId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,7 +28,7 @@ final class Sessions {
         session.nodeId().ifPresent(id -> current.remove(id, session));
     }
 
-    void use(NodeId id, Session session) {
+    void activate(NodeId id, Session session) {
         current.put(id, session);
     }
 

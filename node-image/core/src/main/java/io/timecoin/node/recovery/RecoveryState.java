@@ -28,7 +28,7 @@ public record RecoveryState(
     private static final int VERSION = 1;
 
     /** The index of a statement that is not in the record. An index avoids storing a full mempool twice. */
-    private static final int APART = -1;
+    private static final int NOT_IN_RECORD = -1;
 
     public RecoveryState {
         completed = List.copyOf(completed);
@@ -43,11 +43,12 @@ public record RecoveryState(
     public Bytes toBytes() {
         BincodeWriter out = new BincodeWriter().u32(VERSION);
         int position =
-                signed.flatMap(record -> statement.map(record.statements()::indexOf)).orElse(APART);
+                signed.flatMap(record -> statement.map(record.statements()::indexOf))
+                        .orElse(NOT_IN_RECORD);
         return out.list(signed.stream().toList(), record -> out.bytes(record.toBytes()))
                 .u32(position)
                 .list(
-                        statement.filter(_ -> position == APART).stream().toList(),
+                        statement.filter(_ -> position == NOT_IN_RECORD).stream().toList(),
                         one -> out.bytes(one.toBytes()))
                 .list(completed, id -> out.text(id.toString()))
                 .toBytes();
@@ -72,12 +73,12 @@ public record RecoveryState(
                 in.list(Long.BYTES, () -> SignedStatement.fromBytes(in.bytes())).stream()
                         .findFirst();
         List<SignedStatement> enclosed = signed.map(RecoveryRecord::statements).orElse(List.of());
-        if (position < APART || position >= enclosed.size()) {
+        if (position < NOT_IN_RECORD || position >= enclosed.size()) {
             throw in.malformed("the record has no statement " + position);
         }
         RecoveryState state =
                 new RecoveryState(
-                        position == APART ? apart : Optional.of(enclosed.get(position)),
+                        position == NOT_IN_RECORD ? apart : Optional.of(enclosed.get(position)),
                         signed,
                         in.list(Long.BYTES, () -> RecoveryId.parse(in.text())));
         in.end();

@@ -42,7 +42,7 @@ public record Motions(
      *
      * @param agreed the highest rule set number that it signals
      * @param live whether it is present and at the head
-     * @param silent how long no vote from it was received, according to {@link Attendance}
+     * @param silent how long no vote from it was received, according to {@link DowntimeTracker}
      * @param unsigned the slot time spanned by the newest blocks without its signature; it grows quickly after a halt
      */
     public record Voter(
@@ -53,7 +53,7 @@ public record Motions(
      *
      * @param listed whether this voter's owner has endorsed it
      * @param atHead how long it has been at the head without a break; empty if it is not there now
-     * @param absent how long no heartbeat from it was received, according to {@link Attendance}
+     * @param absent how long no heartbeat from it was received, according to {@link DowntimeTracker}
      */
     public record Standby(
             Member member, boolean listed, Optional<Duration> atHead, Duration absent) {}
@@ -61,7 +61,7 @@ public record Motions(
     /** Returns all changes that this voter would propose, the most urgent first. A block carries one change. */
     public Stream<BlockTerms> proposals() {
         return Stream.concat(
-                inForce.next().filter(_ -> mayMoveOn()).map(BlockTerms::new).stream(),
+                inForce.next().filter(_ -> mayActivateNext()).map(BlockTerms::new).stream(),
                 motions().map(motion -> new BlockTerms(inForce, Optional.of(motion))));
     }
 
@@ -106,7 +106,7 @@ public record Motions(
     }
 
     /** Whether the next rule set may activate. The voters that signal it must retain some fault tolerance. */
-    private boolean mayMoveOn() {
+    private boolean mayActivateNext() {
         MemberSet set = membership.set();
         int needed = set.quorum() + (set.size() - set.quorum()) / 2;
         return set.size() - lagging().count() >= needed
@@ -125,19 +125,19 @@ public record Motions(
     /** Silent voters weaken the quorum, so they come first. A newcomer is seated before a departure shrinks the set. */
     private Stream<Motion> seatMotions() {
         return Stream.of(
-                        leaving(Kind.UNSEAT, this::isAway),
-                        standing(Kind.SEAT, standby -> obstacle(standby).isEmpty()),
-                        leaving(
+                        voterMotions(Kind.UNSEAT, this::isAway),
+                        standbyMotions(Kind.SEAT, standby -> obstacle(standby).isEmpty()),
+                        voterMotions(
                                 Kind.DEPART,
                                 voter ->
                                         membership
                                                 .departing()
                                                 .contains(voter.member().publicKey())),
-                        standing(Kind.ABSENT, standby -> isAbsent(standby.absent())))
+                        standbyMotions(Kind.ABSENT, standby -> isAbsent(standby.absent())))
                 .flatMap(Function.identity());
     }
 
-    private Stream<Motion> leaving(Kind kind, Predicate<Voter> due) {
+    private Stream<Motion> voterMotions(Kind kind, Predicate<Voter> due) {
         return voters.stream()
                 .filter(due)
                 .filter(voter ->
@@ -147,7 +147,7 @@ public record Motions(
                 .map(voter -> new Motion(kind, voter.member().publicKey()));
     }
 
-    private Stream<Motion> standing(Kind kind, Predicate<Standby> due) {
+    private Stream<Motion> standbyMotions(Kind kind, Predicate<Standby> due) {
         return standbys.stream()
                 .filter(due)
                 .map(standby -> new Motion(kind, standby.member().publicKey()));

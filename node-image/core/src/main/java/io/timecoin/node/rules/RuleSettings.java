@@ -21,10 +21,10 @@ public record RuleSettings(
     private static final Duration ABSENT_AFTER = Duration.ofDays(7);
 
     /** An owner who never upgrades must not block a protocol upgrade forever. */
-    private static final Instant WAITS_UNTIL = Instant.parse("2028-01-01T00:00:00Z");
+    private static final Instant ACTIVATION_DEADLINE = Instant.parse("2028-01-01T00:00:00Z");
 
     /** Returns this release's defaults with the given {@code agreeAfter}. */
     public static RuleSettings agreeingAfter(Duration time) {
-        return new RuleSettings(time, AWAY_AFTER, ABSENT_AFTER, WAITS_UNTIL);
+        return new RuleSettings(time, AWAY_AFTER, ABSENT_AFTER, ACTIVATION_DEADLINE);
     }
 }

@@ -28,7 +28,7 @@ public final class MemoryFinalityStore implements FinalityStore {
     private long adopted;
     private long abstainsThrough;
 
-    public void keepLocks(Transaction transaction, long lockedAt) {
+    public void saveLocks(Transaction transaction, long lockedAt) {
         OutputLock lock = new OutputLock(transaction.txid(), lockedAt);
         transaction.spends().forEach(spend -> locks.put(spend, lock));
         pending.put(transaction.txid(), transaction);
@@ -38,7 +38,7 @@ public final class MemoryFinalityStore implements FinalityStore {
         locks.put(outpoint, OutputLock.contested(outpoint, lockedAt));
     }
 
-    public void keepReported(ReportedPayment payment) {
+    public void saveReported(ReportedPayment payment) {
         reported.put(payment.txid(), payment);
         reportedByParent
                 .computeIfAbsent(payment.awaited(), _ -> new TreeSet<>())
@@ -75,12 +75,12 @@ public final class MemoryFinalityStore implements FinalityStore {
         }
     }
 
-    public void forgetBlocks() {
+    public void clearBlocks() {
         inBlocks.clear();
         spent.clear();
     }
 
-    public void forgetLocks() {
+    public void clearLocks() {
         locks.clear();
         pending.clear();
     }

@@ -2,7 +2,7 @@ package io.timecoin.node.sync;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.api.ConnectionId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +34,9 @@ public final class Backfill {
     /** Blocks per request; reduced while blocks are too large for one response to hold them all. */
     private int size = SyncSettings.BLOCKS_PER_REQUEST;
 
-    private Optional<Asked> asked = Optional.empty();
+    private Optional<Request> asked = Optional.empty();
 
-    private record Asked(ConnectionId peer, BlockRange range) {}
+    private record Request(ConnectionId peer, BlockRange range) {}
 
     /**
      * Creates a backfill that starts below the stored blocks.
@@ -67,7 +67,7 @@ public final class Backfill {
 
     /** Requests the next blocks, if any are missing and no request is in flight. */
     void advance(long head, List<SyncEffect> effects) {
-        finished = finished || left(head) == 0;
+        finished = finished || remaining(head) == 0;
         if (finished || asked.isPresent()) {
             return;
         }
@@ -76,16 +76,16 @@ public final class Backfill {
                         .min(Comparator.comparingInt(Map.Entry::getValue))
                         .map(Map.Entry::getKey);
         if (peer.isPresent()) {
-            ask(
+            sendRequest(
                     peer.get(),
                     new BlockRange(Math.max(floor(head), lowest - size), lowest - 1),
                     effects);
         }
     }
 
-    private void ask(ConnectionId peer, BlockRange range, List<SyncEffect> effects) {
-        asked = Optional.of(new Asked(peer, range));
-        effects.add(new SyncEffect.AskBlocks(peer, range.start(), range.end()));
+    private void sendRequest(ConnectionId peer, BlockRange range, List<SyncEffect> effects) {
+        asked = Optional.of(new Request(peer, range));
+        effects.add(new SyncEffect.RequestBlocks(peer, range.start(), range.end()));
         effects.add(
                 new SyncEffect.Arm(
                         new SyncTimer.BackfillExpired(peer, range.end()),
@@ -102,7 +102,7 @@ public final class Backfill {
 
     /** Handles the response to the request in flight. */
     void received(List<CertifiedBlock> blocks, List<SyncEffect> effects) {
-        Asked request = asked.orElseThrow();
+        Request request = asked.orElseThrow();
         asked = Optional.empty();
         Map<Long, CertifiedBlock> byHeight =
                 blocks.stream()
@@ -117,15 +117,15 @@ public final class Backfill {
             if (block == null) {
                 return;
             }
-            Optional<String> refusal = refusal(block);
+            Optional<String> refusal = validate(block);
             if (refusal.isPresent()) {
-                effects.add(new SyncEffect.Blame(request.peer(), refusal.get()));
+                effects.add(new SyncEffect.Disconnect(request.peer(), refusal.get()));
                 peers.merge(request.peer(), 1, Integer::sum);
                 return;
             }
             lowest = height;
             below = block.block().header().previousHash();
-            effects.add(new SyncEffect.KeepOld(block));
+            effects.add(new SyncEffect.StoreBackfilled(block));
         }
     }
 
@@ -137,7 +137,7 @@ public final class Backfill {
                         : Math.max(1, Math.min(size - 1, blocks.size()));
     }
 
-    private Optional<String> refusal(CertifiedBlock block) {
+    private Optional<String> validate(CertifiedBlock block) {
         return block.block().hash().equals(below)
                 ? fault.apply(block)
                 : Optional.of("block " + block.height() + " is not the parent of block " + lowest);
@@ -153,7 +153,7 @@ public final class Backfill {
     }
 
     /** Returns the number of old blocks still to download, given this head. */
-    long left(long head) {
+    long remaining(long head) {
         return finished ? 0 : Math.max(0, lowest - floor(head));
     }
 

@@ -4,7 +4,7 @@ import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
-import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.api.ConnectionId;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;

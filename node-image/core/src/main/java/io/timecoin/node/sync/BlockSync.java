@@ -2,15 +2,15 @@ package io.timecoin.node.sync;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.sync.BlockBuffer.Fetched;
 import io.timecoin.node.sync.SyncEffect.Arm;
-import io.timecoin.node.sync.SyncEffect.AskBlocks;
-import io.timecoin.node.sync.SyncEffect.AskStatus;
-import io.timecoin.node.sync.SyncEffect.Blame;
-import io.timecoin.node.sync.SyncTimer.AskedLongEnough;
+import io.timecoin.node.sync.SyncEffect.Disconnect;
+import io.timecoin.node.sync.SyncEffect.RequestBlocks;
+import io.timecoin.node.sync.SyncEffect.RequestStatus;
 import io.timecoin.node.sync.SyncTimer.BackfillExpired;
 import io.timecoin.node.sync.SyncTimer.BlocksArrived;
+import io.timecoin.node.sync.SyncTimer.InitialQueryExpired;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ public final class BlockSync {
     /** Starts the time-limited initial query of the peers' heights. */
     public List<SyncEffect> start() {
         List<SyncEffect> effects = new ArrayList<>();
-        effects.add(new Arm(new AskedLongEnough(), settings.askAtMost()));
+        effects.add(new Arm(new InitialQueryExpired(), settings.askAtMost()));
         advance(effects);
         return effects;
     }
@@ -98,7 +98,7 @@ public final class BlockSync {
     public List<SyncEffect> peerReady(ConnectionId peer, NodeId node, boolean member) {
         peers.add(peer, node, member);
         backfill.peerReady(peer);
-        return List.of(new AskStatus(peer));
+        return List.of(new RequestStatus(peer));
     }
 
     /**
@@ -124,21 +124,21 @@ public final class BlockSync {
     }
 
     /** Records that the peer has pruned the blocks below this height, except genesis. */
-    public void keeps(ConnectionId peer, long lowest) {
-        peers.update(peer, known -> known.with(known.chain().keeping(lowest)));
+    public void prunedBelow(ConnectionId peer, long lowest) {
+        peers.update(peer, known -> known.with(known.chain().withLowest(lowest)));
     }
 
     /** Records that the peer sent a valid certificate for this height, or reported height 0. */
     public List<SyncEffect> proved(ConnectionId peer, long height) {
-        return learn(peer, chain -> chain.proved(height));
+        return updatePeerChain(peer, chain -> chain.proved(height));
     }
 
     /** Records that the peer claims this height, with a certificate from voters that this node does not know. */
     public List<SyncEffect> claimed(ConnectionId peer, long height) {
-        return learn(peer, chain -> chain.claiming(height));
+        return updatePeerChain(peer, chain -> chain.withClaimed(height));
     }
 
-    private List<SyncEffect> learn(ConnectionId peer, UnaryOperator<PeerChain> news) {
+    private List<SyncEffect> updatePeerChain(ConnectionId peer, UnaryOperator<PeerChain> news) {
         List<SyncEffect> effects = new ArrayList<>();
         if (peers.update(peer, known -> known.with(news.apply(known.chain())))) {
             advance(effects);
@@ -167,19 +167,19 @@ public final class BlockSync {
         // Blocks above a gap are buffered unverified, so an unproven peer must not create a gap.
         boolean isUnproven = range.get().start() > peers.provenHeight(peer);
         if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.get().start())) {
-            blame(
+            disconnect(
                     peer,
                     "sent none of the blocks " + range.get().start() + " to " + range.get().end(),
                     effects);
             advance(effects);
         } else {
-            keep(peer, wanted, effects);
+            buffer(peer, wanted, effects);
         }
         return effects;
     }
 
     /** Buffers the blocks and appends them in a separate step, so the next ones download during verification. */
-    private void keep(ConnectionId from, List<CertifiedBlock> blocks, List<SyncEffect> effects) {
+    private void buffer(ConnectionId from, List<CertifiedBlock> blocks, List<SyncEffect> effects) {
         answers++;
         peers.update(from, SyncPeer::idle);
         fetched.add(from, blocks);
@@ -201,13 +201,13 @@ public final class BlockSync {
     public List<SyncEffect> timerFired(SyncTimer timer) {
         List<SyncEffect> effects = new ArrayList<>();
         switch (timer) {
-            case AskedLongEnough() -> asking = false;
+            case InitialQueryExpired() -> asking = false;
             case BlocksArrived() -> {}
             case BackfillExpired(ConnectionId peer, long end) -> backfill.expired(peer, end);
             case RequestExpired(ConnectionId peer, long start) -> {
                 if (peers.requestOf(peer).filter(range -> range.start() == start).isPresent()) {
                     peers.update(peer, SyncPeer::timedOut);
-                    effects.add(new AskStatus(peer));
+                    effects.add(new RequestStatus(peer));
                 }
             }
         }
@@ -216,27 +216,27 @@ public final class BlockSync {
     }
 
     /** Requests every peer's chain height. */
-    public List<SyncEffect> askAll() {
-        return peers.ids(_ -> true).stream().<SyncEffect>map(AskStatus::new).toList();
+    public List<SyncEffect> requestAllStatuses() {
+        return peers.ids(_ -> true).stream().<SyncEffect>map(RequestStatus::new).toList();
     }
 
     /** Whether a request for blocks above the head is in flight to this peer. */
-    public boolean isAsked(ConnectionId peer) {
+    public boolean hasRequestInFlight(ConnectionId peer) {
         return peers.requestOf(peer).isPresent();
     }
 
     /** Whether the initial query of the peers' heights is still running. */
-    public boolean isAsking() {
+    public boolean isQueryingHeights() {
         return asking;
     }
 
     /** Whether a quorum of voters, including this node if it is one, has reported its height. */
-    public boolean hasHeardQuorum() {
+    public boolean hasQuorumResponded() {
         return peers.answeredMembers() + (ownMember ? 1 : 0) >= quorum;
     }
 
     /** Whether any peer has reported its height. */
-    public boolean hasHeardAnyPeer() {
+    public boolean hasAnyPeerResponded() {
         return peers.chains().anyMatch(PeerChain::answered);
     }
 
@@ -258,8 +258,8 @@ public final class BlockSync {
     }
 
     /** Returns the number of old blocks still to download. */
-    public long backfillLeft() {
-        return backfill.left(head);
+    public long backfillRemaining() {
+        return backfill.remaining(head);
     }
 
     /** Whether this node's head is below a proven peer height or the trusted checkpoint. */
@@ -271,7 +271,7 @@ public final class BlockSync {
      * If peers are ahead but all of them have pruned the next block, returns the lowest height that any still has. The
      * node then cannot sync without data from another source.
      */
-    public OptionalLong lowestLeft() {
+    public OptionalLong lowestHeightIfPruned() {
         List<PeerChain> ahead = peers.chains().filter(chain -> chain.proven() > head).toList();
         return ahead.stream().anyMatch(chain -> chain.has(head + 1))
                 ? OptionalLong.empty()
@@ -281,12 +281,13 @@ public final class BlockSync {
     private void advance(List<SyncEffect> effects) {
         appendInOrder(effects);
         List<PeerChain> targets =
-                (ownMember && hasHeardQuorum() ? peers.chainsOfMembers() : peers.chains()).toList();
+                (ownMember && hasQuorumResponded() ? peers.chainsOfMembers() : peers.chains())
+                        .toList();
         proven = targets.stream().mapToLong(PeerChain::proven).max().orElse(0);
         committed = targets.stream().mapToLong(PeerChain::committed).max().orElse(0);
         requestMissing(effects);
         followClaim(effects);
-        if (asking && !isBehind() && hasHeardQuorum()) {
+        if (asking && !isBehind() && hasQuorumResponded()) {
             asking = false;
         }
         if (!asking && !isBehind()) {
@@ -301,7 +302,7 @@ public final class BlockSync {
             Optional<String> refusal = appender.apply(next.get().block());
             if (refusal.isPresent()) {
                 fetched.clear();
-                blame(next.get().from(), refusal.get(), effects);
+                disconnect(next.get().from(), refusal.get(), effects);
                 return;
             }
             head++;
@@ -327,13 +328,13 @@ public final class BlockSync {
             request(peer.get(), range, effects);
             next = nextMissing(range.end() + 1);
         }
-        overtakeSlowPeer(effects);
+        bypassStallingPeer(effects);
     }
 
     /** Downloads on an unverified claim, and queries the height again, which may be provable by now. */
     private void followClaim(List<SyncEffect> effects) {
         long next = head + 1;
-        if (proven >= next || !peers.ids(peer -> peer.isAsked(next)).isEmpty()) {
+        if (proven >= next || !peers.ids(peer -> peer.isInFlight(next)).isEmpty()) {
             return;
         }
         Optional<ConnectionId> claimant = peers.idle(peer -> peer.chain().claims(next));
@@ -342,28 +343,28 @@ public final class BlockSync {
                     claimant.get(),
                     new BlockRange(next, head + SyncSettings.BLOCKS_PER_REQUEST),
                     effects);
-            effects.add(new AskStatus(claimant.get()));
+            effects.add(new RequestStatus(claimant.get()));
         }
     }
 
     /** Demotes a peer that stalls the download, and requests its range from another peer as well. */
-    private void overtakeSlowPeer(List<SyncEffect> effects) {
-        List<ConnectionId> asked = peers.ids(peer -> peer.isAsked(head + 1));
+    private void bypassStallingPeer(List<SyncEffect> effects) {
+        List<ConnectionId> asked = peers.ids(peer -> peer.isInFlight(head + 1));
         if (asked.size() != 1) {
             return;
         }
         SyncPeer slow = peers.find(asked.getFirst()).orElseThrow();
         BlockRange range = slow.request().orElseThrow();
         Optional<ConnectionId> faster = idlePeerWith(range);
-        if (answers - slow.askedAfter() >= SyncSettings.OVERTAKEN_BY && faster.isPresent()) {
+        if (answers - slow.askedAfter() >= SyncSettings.STALLING_THRESHOLD && faster.isPresent()) {
             peers.update(asked.getFirst(), SyncPeer::demoted);
             request(faster.get(), range, effects);
         }
     }
 
     private void request(ConnectionId peer, BlockRange range, List<SyncEffect> effects) {
-        peers.update(peer, known -> known.asked(range, answers));
-        effects.add(new AskBlocks(peer, range.start(), range.end()));
+        peers.update(peer, known -> known.withRequest(range, answers));
+        effects.add(new RequestBlocks(peer, range.start(), range.end()));
         effects.add(
                 new Arm(
                         new RequestExpired(peer, range.start()),
@@ -372,7 +373,7 @@ public final class BlockSync {
 
     private long nextMissing(long height) {
         long next = height;
-        while (isOnItsWay(next)) {
+        while (isBufferedOrInFlight(next)) {
             next++;
         }
         return next;
@@ -380,13 +381,13 @@ public final class BlockSync {
 
     private long endOfGap(long start, int most) {
         long end = start;
-        while (end - start + 1 < most && !isOnItsWay(end + 1)) {
+        while (end - start + 1 < most && !isBufferedOrInFlight(end + 1)) {
             end++;
         }
         return end;
     }
 
-    private boolean isOnItsWay(long height) {
+    private boolean isBufferedOrInFlight(long height) {
         return fetched.contains(height) || peers.isRequested(height);
     }
 
@@ -395,8 +396,8 @@ public final class BlockSync {
         return peers.idle(peer -> peer.chain().has(range.start()));
     }
 
-    private void blame(ConnectionId peer, String reason, List<SyncEffect> effects) {
+    private void disconnect(ConnectionId peer, String reason, List<SyncEffect> effects) {
         peers.update(peer, SyncPeer::atFault);
-        effects.add(new Blame(peer, reason));
+        effects.add(new Disconnect(peer, reason));
     }
 }

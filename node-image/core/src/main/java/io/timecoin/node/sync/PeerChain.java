@@ -22,11 +22,11 @@ record PeerChain(boolean answered, long lowest, long proven, long claimed, long 
         return lowest <= height && height <= claimed;
     }
 
-    PeerChain keeping(long from) {
+    PeerChain withLowest(long from) {
         return new PeerChain(answered, from, proven, claimed, committed);
     }
 
-    PeerChain claiming(long height) {
+    PeerChain withClaimed(long height) {
         return new PeerChain(answered, lowest, proven, height, committed);
     }
 

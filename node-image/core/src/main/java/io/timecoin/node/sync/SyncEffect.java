@@ -1,23 +1,24 @@
 package io.timecoin.node.sync;
 
 import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.api.ConnectionId;
 import java.time.Duration;
 
 /** An effect that block sync asks the rest of the node to perform. */
 public sealed interface SyncEffect {
     /** Request this peer's chain height. */
-    record AskStatus(ConnectionId peer) implements SyncEffect {}
+    record RequestStatus(ConnectionId peer) implements SyncEffect {}
 
     /** Request an inclusive range of blocks from this peer. */
-    record AskBlocks(ConnectionId peer, long startHeight, long endHeight) implements SyncEffect {}
+    record RequestBlocks(ConnectionId peer, long startHeight, long endHeight)
+            implements SyncEffect {}
 
     /** Schedule this timer after the delay, replacing an equal timer. */
     record Arm(SyncTimer timer, Duration delay) implements SyncEffect {}
 
     /** Store a verified block below the lowest stored one. */
-    record KeepOld(CertifiedBlock block) implements SyncEffect {}
+    record StoreBackfilled(CertifiedBlock block) implements SyncEffect {}
 
     /** Disconnect this peer, which sent an invalid block or none of the blocks it advertised. */
-    record Blame(ConnectionId peer, String reason) implements SyncEffect {}
+    record Disconnect(ConnectionId peer, String reason) implements SyncEffect {}
 }

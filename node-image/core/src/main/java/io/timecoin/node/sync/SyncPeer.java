@@ -29,7 +29,7 @@ record SyncPeer(
         return new SyncPeer(node, isMember, chain.inNextSet(), faults, request, askedAfter);
     }
 
-    SyncPeer asked(BlockRange range, long answersBefore) {
+    SyncPeer withRequest(BlockRange range, long answersBefore) {
         return new SyncPeer(node, member, chain, faults, Optional.of(range), answersBefore);
     }
 
@@ -51,7 +51,7 @@ record SyncPeer(
         return idle().demoted().with(PeerChain.UNKNOWN);
     }
 
-    boolean isAsked(long height) {
+    boolean isInFlight(long height) {
         return request.filter(range -> range.contains(height)).isPresent();
     }
 }

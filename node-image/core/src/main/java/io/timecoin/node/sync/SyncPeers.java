@@ -1,7 +1,7 @@
 package io.timecoin.node.sync;
 
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.BoundedMap;
 import java.util.Comparator;
 import java.util.List;
@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 /** Tracks the peers that serve blocks: their heights, their requests and their faults, which survive reconnection. */
 final class SyncPeers {
     /** Maximum number of disconnected peers whose faults are remembered: more than a node has connections. */
-    private static final int REMEMBERED = 256;
+    private static final int MAX_DISCONNECTED_PEERS = 256;
 
     private final NavigableMap<ConnectionId, SyncPeer> peers = new TreeMap<>();
-    private final Map<NodeId, Integer> faults = new BoundedMap<>(REMEMBERED);
+    private final Map<NodeId, Integer> faults = new BoundedMap<>(MAX_DISCONNECTED_PEERS);
 
     void add(ConnectionId id, NodeId node, boolean member) {
         peers.put(id, SyncPeer.connected(node, member, faults.getOrDefault(node, 0)));

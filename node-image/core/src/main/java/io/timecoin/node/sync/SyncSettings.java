@@ -30,7 +30,7 @@ public record SyncSettings(
     public static final int REQUESTS_AHEAD = 4;
 
     /** A peer counts as stalling once this many responses from others have arrived since its request was sent. */
-    public static final int OVERTAKEN_BY = 3;
+    public static final int STALLING_THRESHOLD = 3;
 
     /** Raises the timeout from 5 s to 80 s, enough for the longest line on a 2 Mbit/s link. */
     private static final int MAX_DOUBLINGS = 4;

@@ -1,11 +1,11 @@
 package io.timecoin.node.sync;
 
-import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.api.ConnectionId;
 
 /** The timers of block sync. */
 public sealed interface SyncTimer {
     /** The initial height query has timed out; the node continues with the responses it has. */
-    record AskedLongEnough() implements SyncTimer {}
+    record InitialQueryExpired() implements SyncTimer {}
 
     /** Downloaded blocks are ready to append; fires immediately. */
     record BlocksArrived() implements SyncTimer {}

@@ -34,7 +34,7 @@ public record MemberNotice(
     }
 
     /** Whether the author's signature is valid for this chain. */
-    public boolean holds(Hash chainId, SignatureVerifier signatures) {
+    public boolean hasValidSignature(Hash chainId, SignatureVerifier signatures) {
         return signatures.verify(author, signedBytes(chainId, number, address, rules), signature);
     }
 

@@ -17,7 +17,7 @@ public final class WireLimits {
      * Bytes per line from a non-voter, unless it is configured or was dialled by a non-voting node. Hundreds of such
      * peers together must not exhaust memory; a reference node's unsolicited messages are a few kilobytes.
      */
-    public static final int STRANGER_LINE_BYTES = 1024 * 1024;
+    public static final int UNTRUSTED_LINE_BYTES = 1024 * 1024;
 
     /** Bytes of a line that carries neither blocks, transactions nor parts of the UTXO set. */
     public static final int SHORT_LINE_BYTES = 256 * 1024;
@@ -41,7 +41,7 @@ public final class WireLimits {
     public static final int REASON = 1_024;
 
     /** Characters of a parse error message, which can include text from the peer. */
-    static final int DETAIL = 256;
+    public static final int DETAIL = 256;
 
     /** Characters of a version, a network's or node's name, or a capability. */
     public static final int NAME = 64;
@@ -82,7 +82,7 @@ public final class WireLimits {
     private WireLimits() {}
 
     /** Returns the maximum line size in bytes for this type of message. */
-    static int lineBytes(Message message) {
+    public static int lineBytes(Message message) {
         return switch (message) {
             case ConnectionMessage _ -> SHORT_LINE_BYTES;
             case MasternodeMessage _, StopMessage _, PassOn _, MemberNotice _ ->

@@ -76,7 +76,7 @@ class ConsensusBoundsTest {
 
     @Test
     void timeoutsDoubleUpToTheirCeilingAndThenGrowLinearly() {
-        Timeouts timeouts = Timeouts.STANDARD;
+        Timeouts timeouts = Timeouts.DEFAULT;
 
         assertThat(timeouts.of(Kind.PROPOSE, 0)).isEqualTo(Duration.ofMillis(600));
         assertThat(timeouts.of(Kind.PREVOTE, 2)).isEqualTo(Duration.ofMillis(1_200));

@@ -6,7 +6,7 @@ import io.timecoin.node.certificate.commit.HeightContext;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusRecord.Lock;
-import io.timecoin.node.consensus.ConsensusRecord.Reading;
+import io.timecoin.node.consensus.ConsensusRecord.ReadResult;
 import io.timecoin.node.consensus.ConsensusRecord.ValidBlock;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -59,9 +59,10 @@ class ConsensusRecordTest {
                         List.of(),
                         List.of());
 
-        assertThat(ConsensusRecord.fromBytes(full.toBytes())).isEqualTo(new Reading.Restored(full));
+        assertThat(ConsensusRecord.fromBytes(full.toBytes()))
+                .isEqualTo(new ReadResult.Restored(full));
         assertThat(ConsensusRecord.fromBytes(empty.toBytes()))
-                .isEqualTo(new Reading.Restored(empty));
+                .isEqualTo(new ReadResult.Restored(empty));
     }
 
     @Test
@@ -72,7 +73,7 @@ class ConsensusRecordTest {
             damaged[i] ^= 1;
 
             assertThat(ConsensusRecord.fromBytes(Bytes.of(damaged)))
-                    .isInstanceOf(Reading.Corrupt.class);
+                    .isInstanceOf(ReadResult.Corrupt.class);
         }
     }
 
@@ -86,10 +87,11 @@ class ConsensusRecordTest {
             Bytes sealed = withChecksum(Bytes.of(content));
             Bytes cut = withChecksum(Bytes.of(Arrays.copyOf(bytes, i)));
 
-            assertThat(ConsensusRecord.fromBytes(sealed)).isNotEqualTo(new Reading.Restored(full));
+            assertThat(ConsensusRecord.fromBytes(sealed))
+                    .isNotEqualTo(new ReadResult.Restored(full));
             assertThat(ConsensusRecord.fromBytes(cut))
                     .isInstanceOfSatisfying(
-                            Reading.Corrupt.class,
+                            ReadResult.Corrupt.class,
                             corrupt ->
                                     assertThat(corrupt.sentence())
                                             .startsWith("the consensus record is damaged"));

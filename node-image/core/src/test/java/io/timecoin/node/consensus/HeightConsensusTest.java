@@ -128,7 +128,7 @@ class HeightConsensusTest extends OneHeight {
 
         assertThat(precommit(node, 0, Optional.of(block), third))
                 .containsExactly(
-                        new ConsensusEffect.CertificateGrown(
+                        new ConsensusEffect.CertificateExtended(
                                 certificate(block, leader, second, third, fourth)));
     }
 
@@ -162,7 +162,7 @@ class HeightConsensusTest extends OneHeight {
 
         HeightConsensus after =
                 new HeightConsensus(
-                        context, Optional.of(fourth), Timeouts.STANDARD, Optional.of(record));
+                        context, Optional.of(fourth), Timeouts.DEFAULT, Optional.of(record));
         List<ConsensusEffect> effects = open(after);
 
         assertThat(votes(effects)).containsAll(record.votes());
@@ -178,17 +178,14 @@ class HeightConsensusTest extends OneHeight {
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new HeightConsensus(
-                                context,
-                                Optional.of(third),
-                                Timeouts.STANDARD,
-                                Optional.of(record)))
+                                context, Optional.of(third), Timeouts.DEFAULT, Optional.of(record)))
                 .withMessageContaining(fourth.publicKey().toHex());
     }
 
     @Test
     void aNodeThatIsNoMemberFollowsAndSignsNothing() {
         HeightConsensus node =
-                new HeightConsensus(context, Optional.empty(), Timeouts.STANDARD, Optional.empty());
+                new HeightConsensus(context, Optional.empty(), Timeouts.DEFAULT, Optional.empty());
         List<ConsensusEffect> effects = new ArrayList<>(open(node));
         effects.addAll(propose(node, 0, block));
         for (Signer signer : List.of(leader, second, third)) {

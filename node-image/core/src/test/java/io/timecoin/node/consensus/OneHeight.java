@@ -31,7 +31,7 @@ abstract class OneHeight {
 
     HeightConsensus node(Signer signer) {
         return new HeightConsensus(
-                context, Optional.of(signer), Timeouts.STANDARD, Optional.empty());
+                context, Optional.of(signer), Timeouts.DEFAULT, Optional.empty());
     }
 
     static List<ConsensusEffect> open(HeightConsensus node) {

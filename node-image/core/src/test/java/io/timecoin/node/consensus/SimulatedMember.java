@@ -103,8 +103,8 @@ final class SimulatedMember {
 
     private static ConsensusRecord read(Bytes bytes) {
         return switch (ConsensusRecord.fromBytes(bytes)) {
-            case ConsensusRecord.Reading.Restored(ConsensusRecord record) -> record;
-            case ConsensusRecord.Reading.Corrupt(String sentence) ->
+            case ConsensusRecord.ReadResult.Restored(ConsensusRecord record) -> record;
+            case ConsensusRecord.ReadResult.Corrupt(String sentence) ->
                     throw new Invariants.Breach(sentence);
         };
     }
@@ -126,7 +126,7 @@ final class SimulatedMember {
                         new HeightConsensus(
                                 context(),
                                 Optional.of(signer),
-                                Timeouts.STANDARD,
+                                Timeouts.DEFAULT,
                                 record.filter(stored -> stored.height() == height())));
         world.answer(this, new ConsensusEvent.SlotOpened());
         List<Early> waiting = List.copyOf(early);
@@ -272,7 +272,7 @@ final class SimulatedMember {
                                     new Packet.WantBlock(height(), block)));
             case ConsensusEffect.Decided(Block block, CommitCertificate certificate) ->
                     commit(block, certificate);
-            case ConsensusEffect.CertificateGrown(CommitCertificate certificate) ->
+            case ConsensusEffect.CertificateExtended(CommitCertificate certificate) ->
                     invariants.decided(
                             context(certificate.height()),
                             chain.get((int) certificate.height() - 1).block(),

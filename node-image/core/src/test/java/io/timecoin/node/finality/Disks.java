@@ -9,11 +9,11 @@ final class Disks {
 
     static void write(MemoryFinalityStore disk, FinalityEffect effect) {
         switch (effect) {
-            case FinalityEffect.Lock(var transaction, long at) -> disk.keepLocks(transaction, at);
+            case FinalityEffect.Lock(var transaction, long at) -> disk.saveLocks(transaction, at);
             case FinalityEffect.Contest(var outpoint, long at) -> disk.contest(outpoint, at);
             case FinalityEffect.Adopted(long set) -> disk.adopt(set);
             case FinalityEffect.Keep(var proof) -> disk.certificates().put(proof.txid(), proof);
-            case FinalityEffect.KeepReported(var payment) -> disk.keepReported(payment);
+            case FinalityEffect.KeepReported(var payment) -> disk.saveReported(payment);
             case FinalityEffect.DeleteReported(var txid, var awaited) ->
                     disk.deleteReported(txid, awaited);
             case FinalityEffect.ClearReported() -> disk.clearReported();

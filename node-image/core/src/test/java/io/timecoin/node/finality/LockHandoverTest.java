@@ -120,8 +120,8 @@ class LockHandoverTest {
     void afterARestartAPaymentIsApprovedAsSoonAsItsParentIsCertifiedAgain() {
         Transaction parent = world.payment();
         Transaction child = world.paymentAfter(parent);
-        world.disk.keepLocks(parent, 1);
-        world.disk.keepLocks(child, 1);
+        world.disk.saveLocks(parent, 1);
+        world.disk.saveLocks(child, 1);
         Finality restarted = world.restarted();
         restarted.step(new FinalityEvent.Started(), NOW);
         restarted.step(new FinalityEvent.TimerFired(FinalityTimer.APPROVE), NOW);

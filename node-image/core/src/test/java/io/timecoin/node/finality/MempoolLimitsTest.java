@@ -18,9 +18,9 @@ import io.timecoin.node.finality.api.SubmissionOutcome.Reason;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.MessageCodec;
 import io.timecoin.node.wire.TransactionMessage;
 import io.timecoin.node.wire.WireLimits;
+import io.timecoin.node.wire.codec.MessageCodec;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +59,7 @@ class MempoolLimitsTest {
         Message relayed = new TransactionMessage.TransactionBroadcast(world.sweep(MOST_INPUTS));
 
         assertThat(new MessageCodec().encode(relayed, Encoding.CBOR).length)
-                .isLessThan(WireLimits.STRANGER_LINE_BYTES);
+                .isLessThan(WireLimits.UNTRUSTED_LINE_BYTES);
     }
 
     @Test
@@ -139,13 +139,13 @@ class MempoolLimitsTest {
         assertThat(refusal(payments.getLast())).contains(Reason.BUSY);
 
         tick(Duration.ofSeconds(9));
-        assertThat(finality.obstacle()).isEmpty();
+        assertThat(finality.blockedReason()).isEmpty();
         tick(Duration.ofSeconds(1));
-        assertThat(finality.obstacle().orElseThrow())
+        assertThat(finality.blockedReason().orElseThrow())
                 .startsWith(NodeStatus.Payments.BUSY)
                 .contains("3 payments");
         commit(payments.subList(0, 1));
-        assertThat(finality.obstacle()).isEmpty();
+        assertThat(finality.blockedReason()).isEmpty();
         assertThat(refusal(payments.getLast())).isEmpty();
     }
 
@@ -262,7 +262,7 @@ class MempoolLimitsTest {
     private List<Hash> includable(long budget, boolean longChains) {
         return txids(
                 finality.contents()
-                        .includable(now.plusSeconds(1), budget, longChains)
+                        .selectForBlock(now.plusSeconds(1), budget, longChains)
                         .transactions());
     }
 

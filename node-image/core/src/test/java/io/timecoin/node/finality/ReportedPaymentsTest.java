@@ -64,7 +64,7 @@ class ReportedPaymentsTest {
         Transaction winner = world.payment();
         Transaction other = world.payments(1).getFirst();
         take(world.commit(NOW, winner));
-        world.disk.forgetBlocks();
+        world.disk.clearBlocks();
         handOver(List.of(join(winner.spends().getFirst(), other)));
 
         assertThat(approvedAfter(other)).containsExactly(other.txid());
@@ -203,7 +203,7 @@ class ReportedPaymentsTest {
         assertThat(copies).isBetween(2, 20);
         assertThat(world.disk.pending().count()).isEqualTo(largest.size());
         assertThat(node.reportOf(0)).hasSize(LockReport.MAX_PARTS);
-        world.disk.keepLocks(world.payment(), 1);
+        world.disk.saveLocks(world.payment(), 1);
         assertThat(world.restarted().reportOf(0)).isEmpty();
     }
 
@@ -241,7 +241,7 @@ class ReportedPaymentsTest {
                 for (Hash txid : txids) {
                     take(new FinalityEvent.Gossiped(requireNonNull(served.get(txid)), false));
                 }
-                effects.addAll(node.askForReported(from.getFirst()));
+                effects.addAll(node.requestReportedPayments(from.getFirst()));
             }
         }
     }

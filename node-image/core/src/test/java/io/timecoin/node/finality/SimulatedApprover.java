@@ -82,11 +82,11 @@ final class SimulatedApprover implements FinalityChain {
     void loseStore(boolean keepsLocks, int known) {
         crash();
         if (!keepsLocks) {
-            disk.forgetLocks();
+            disk.clearLocks();
         }
         disk.certificates().clear();
         disk.clearReported();
-        disk.forgetBlocks();
+        disk.clearBlocks();
         unspent.clear();
         unspent.putAll(world.genesis());
         disk.adopt(0);
@@ -153,7 +153,7 @@ final class SimulatedApprover implements FinalityChain {
         List<Transaction> certified =
                 finality.map(machine ->
                                 machine.contents()
-                                        .includable(world.now(), Long.MAX_VALUE, true)
+                                        .selectForBlock(world.now(), Long.MAX_VALUE, true)
                                         .transactions())
                         .orElse(List.of());
         return defect == FinalityDefect.OLD_CERTIFICATES && certified.isEmpty()

@@ -134,7 +134,7 @@ class TransactionFaultsTest {
     private List<Transaction> includable() {
         return world.finality
                 .contents()
-                .includable(NOW.plusSeconds(10), 1_000_000, true)
+                .selectForBlock(NOW.plusSeconds(10), 1_000_000, true)
                 .transactions();
     }
 

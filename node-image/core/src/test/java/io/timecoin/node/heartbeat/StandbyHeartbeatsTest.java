@@ -56,11 +56,11 @@ class StandbyHeartbeatsTest {
     @Test
     void aRelayCanNeitherEndNorProlongARun() {
         hear(0, HEAD);
-        standbys.toldHeight(key, 0, HEAD);
+        standbys.heightReported(key, 0, HEAD);
         assertThat(standbys.atHeadSince(key, minute(1))).isPresent();
 
         standbys.received(heartbeat(0, signer), minute(2));
-        standbys.toldHeight(key, HEAD, HEAD);
+        standbys.heightReported(key, HEAD, HEAD);
 
         assertThat(standbys.atHeadSince(key, minute(3))).isEmpty();
         assertThat(standbys.lastHeard(key)).contains(minute(0));
@@ -98,7 +98,7 @@ class StandbyHeartbeatsTest {
 
     private void hear(int minute, long height) {
         assertThat(standbys.received(heartbeat(minute, signer), minute(minute))).isTrue();
-        standbys.toldHeight(key, height, HEAD);
+        standbys.heightReported(key, height, HEAD);
     }
 
     private Heartbeat.Signed heartbeat(int minute, Signer by) {

@@ -3,6 +3,12 @@ package io.timecoin.node.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEffect;
+import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.MasternodeMessage.GetMasternodes;
 import java.time.Duration;

@@ -3,6 +3,12 @@ package io.timecoin.node.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
@@ -93,7 +99,7 @@ class FlappingTest {
     @Test
     void aFlappingPeerIsNamedUntilItIsRemovedFromTheList() {
         table.configure(Actors.configured(actors.highest));
-        for (int i = 0; i < Flaps.REPORTED_FROM; i++) {
+        for (int i = 0; i < FlapDetector.REPORTED_FROM; i++) {
             dropYoung(actors.highest);
             secondsUntilDial(Actors.address(actors.highest));
         }
@@ -121,7 +127,7 @@ class FlappingTest {
     @CsvSource({"59999, 1", "60000, 0"})
     void aConnectionOfAMinuteEndsTheFlapping(long millis, int named) {
         table.configure(new ConfiguredPeer(Optional.empty(), REFERENCE, ""));
-        for (int i = 0; i < Flaps.REPORTED_FROM; i++) {
+        for (int i = 0; i < FlapDetector.REPORTED_FROM; i++) {
             assertThat(table.flapping()).isEmpty();
             table.lose(meetReference(table));
             secondsUntilDial();

@@ -2,7 +2,14 @@ package io.timecoin.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.peers.PeerSettings.Slots;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeerSettings.Slots;
+import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.LineFault;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,12 @@ package io.timecoin.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.peers.PeersSnapshot.PeerStatus;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerEffect;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerStatus;
+import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.ConnectionMessage.Pong;
 import io.timecoin.node.wire.LineFault;

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import java.time.Duration;
@@ -233,8 +240,8 @@ class PeerExchangeTest {
         PeerAddressBook book = new PeerAddressBook(10);
         PeerAddress bad = new PeerAddress("10.0.0.1", 1);
         PeerAddress good = new PeerAddress("10.0.0.2", 1);
-        book.onTold(bad);
-        book.onTold(good);
+        book.onGossiped(bad);
+        book.onGossiped(good);
 
         book.onFailure(bad);
 
@@ -247,7 +254,7 @@ class PeerExchangeTest {
         PeerAddress reached = new PeerAddress("10.0.0.1", 1);
         book.onContact(reached, Optional.empty(), NOW);
         for (int i = 2; i < 100; i++) {
-            book.onTold(new PeerAddress("10.0.0.2", i));
+            book.onGossiped(new PeerAddress("10.0.0.2", i));
             book.onFailure(new PeerAddress("10.0.0.2", i));
         }
         PeerAddress later = new PeerAddress("10.0.0.3", 1);

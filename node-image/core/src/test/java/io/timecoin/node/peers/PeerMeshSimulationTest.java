@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.node.peers.PeersSnapshot.PeerCounters;
+import io.timecoin.node.peers.api.Encryption;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeersSnapshot;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerCounters;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;

@@ -4,7 +4,19 @@ import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.Sha256;
-import io.timecoin.node.peers.PeersSnapshot.PeerCounters;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEffect;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeerTimer;
+import io.timecoin.node.peers.api.PeersSnapshot;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerCounters;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.wire.LineFault;
@@ -21,7 +33,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A peer table with a virtual clock, whose effects tests can look at. */
-final class RunningTable {
+public final class RunningTable {
     private record ArmedTimer(PeerTimer timer, Instant at) {}
 
     final LocalNode local;
@@ -32,7 +44,7 @@ final class RunningTable {
     private Instant now = Instant.parse("2026-11-01T00:00:00Z");
     private long lastConnection;
 
-    RunningTable(
+    public RunningTable(
             PeerSettings settings,
             LocalNode local,
             StubSignatures keys,
@@ -51,11 +63,11 @@ final class RunningTable {
     }
 
     void learnedHeight(ConnectionId connection, long height) {
-        table.learnedHeight(connection, height);
+        table.updateHeight(connection, height);
     }
 
     /** Lets time pass; timers fire at their moment. */
-    void pass(Duration duration) {
+    public void pass(Duration duration) {
         Instant end = now.plus(duration);
         Optional<ArmedTimer> due = firstUntil(end);
         while (due.isPresent()) {
@@ -73,12 +85,12 @@ final class RunningTable {
                 .min(Comparator.comparing(ArmedTimer::at));
     }
 
-    ConnectionId accept(String remote) {
+    public ConnectionId accept(String remote) {
         return open(Direction.INBOUND, PeerAddress.parse(remote));
     }
 
     /** The dialled connection is open. */
-    ConnectionId connected(PeerAddress dialled) {
+    public ConnectionId connected(PeerAddress dialled) {
         return open(Direction.OUTBOUND, dialled);
     }
 
@@ -92,15 +104,15 @@ final class RunningTable {
         return Sha256.hash(Bytes.utf8("nonce " + id)).bytes();
     }
 
-    void receive(ConnectionId id, Message message) {
+    public void receive(ConnectionId id, Message message) {
         step(new PeerEvent.MessageReceived(id, message));
     }
 
-    void encrypted(ConnectionId id, Bytes binding) {
+    public void encrypted(ConnectionId id, Bytes binding) {
         step(new PeerEvent.ConnectionEncrypted(id, binding));
     }
 
-    void receiveBadLine(ConnectionId id, LineFault fault) {
+    public void receiveBadLine(ConnectionId id, LineFault fault) {
         step(new PeerEvent.LineRefused(id, fault, "not a message"));
     }
 
@@ -108,12 +120,12 @@ final class RunningTable {
         step(new PeerEvent.ConnectionClosed(id, "reset"));
     }
 
-    void configure(ConfiguredPeer... peers) {
+    public void configure(ConfiguredPeer... peers) {
         step(new PeerEvent.PeersConfigured(List.of(peers)));
     }
 
     /** Everything sent on a connection so far. */
-    List<Message> sent(ConnectionId id) {
+    public List<Message> sent(ConnectionId id) {
         return effects.stream()
                 .filter(effect ->
                         effect instanceof PeerEffect.Send send && send.connection().equals(id))
@@ -121,39 +133,39 @@ final class RunningTable {
                 .toList();
     }
 
-    <T extends Message> List<T> sent(ConnectionId id, Class<T> kind) {
+    public <T extends Message> List<T> sent(ConnectionId id, Class<T> kind) {
         return sent(id).stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
     /** Why the table closed a connection, if it did. */
-    Optional<CloseReason> closed(ConnectionId id) {
+    public Optional<CloseReason> closed(ConnectionId id) {
         return all(PeerEffect.Close.class).stream()
                 .filter(close -> close.connection().equals(id))
                 .map(PeerEffect.Close::reason)
                 .findFirst();
     }
 
-    List<PeerAddress> dials() {
+    public List<PeerAddress> dials() {
         return all(PeerEffect.Dial.class).stream().map(PeerEffect.Dial::address).toList();
     }
 
-    <T extends PeerEffect> List<T> all(Class<T> kind) {
+    public <T extends PeerEffect> List<T> all(Class<T> kind) {
         return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    boolean reported(Predicate<PeerReport> which) {
+    public boolean reported(Predicate<PeerReport> which) {
         return all(PeerReport.class).stream().anyMatch(which);
     }
 
-    void forgetEffects() {
+    public void forgetEffects() {
         effects.clear();
     }
 
-    List<ConnectionId> ready() {
+    public List<ConnectionId> ready() {
         return table.ready();
     }
 
-    Optional<PeerInfo> peer(ConnectionId id) {
+    public Optional<PeerInfo> peer(ConnectionId id) {
         return table.peer(id);
     }
 
@@ -161,7 +173,7 @@ final class RunningTable {
         return table.snapshot();
     }
 
-    PeerCounters counters() {
+    public PeerCounters counters() {
         return table.snapshot().counters();
     }
 
@@ -170,6 +182,6 @@ final class RunningTable {
     }
 
     List<PeerAddress> entrances() {
-        return table.entrances();
+        return table.seedAddresses();
     }
 }

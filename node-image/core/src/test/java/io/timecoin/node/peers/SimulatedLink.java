@@ -3,6 +3,8 @@ package io.timecoin.node.peers;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,10 +7,10 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.BlockHeader;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.sync.SyncEffect.AskBlocks;
-import io.timecoin.node.sync.SyncEffect.Blame;
-import io.timecoin.node.sync.SyncEffect.KeepOld;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.sync.SyncEffect.Disconnect;
+import io.timecoin.node.sync.SyncEffect.RequestBlocks;
+import io.timecoin.node.sync.SyncEffect.StoreBackfilled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +69,7 @@ class BackfillTest {
     private List<Integer> kept() {
         return effects.stream()
                 .flatMap(effect ->
-                        effect instanceof KeepOld(CertifiedBlock block)
+                        effect instanceof StoreBackfilled(CertifiedBlock block)
                                 ? IntStream.of((int) block.height()).boxed()
                                 : IntStream.empty().boxed())
                 .toList();
@@ -79,12 +79,12 @@ class BackfillTest {
     void asksOnePeerAtATimeFromTheTopDown() {
         Backfill backfill = backfill();
 
-        assertThat(effects.getFirst()).isEqualTo(new AskBlocks(FIRST, 199, 299));
+        assertThat(effects.getFirst()).isEqualTo(new RequestBlocks(FIRST, 199, 299));
         answer(backfill, 199, 299);
 
         assertThat(kept()).hasSize(101).startsWith(299, 298).endsWith(199);
-        assertThat(effects).contains(new AskBlocks(FIRST, 98, 198));
-        assertThat(backfill.left(HEAD)).isEqualTo(198);
+        assertThat(effects).contains(new RequestBlocks(FIRST, 98, 198));
+        assertThat(backfill.remaining(HEAD)).isEqualTo(198);
     }
 
     @Test
@@ -92,23 +92,23 @@ class BackfillTest {
         Backfill backfill = backfill();
         answer(backfill, 199, 299);
         answer(backfill, 98, 198);
-        assertThat(effects).contains(new AskBlocks(FIRST, 1, 97));
+        assertThat(effects).contains(new RequestBlocks(FIRST, 1, 97));
         answer(backfill, 1, 97);
 
         assertThat(kept()).endsWith(2, 1);
-        assertThat(backfill.left(HEAD)).isZero();
-        assertThat(effects).doesNotHaveAnyElementsOfTypes(AskBlocks.class);
+        assertThat(backfill.remaining(HEAD)).isZero();
+        assertThat(effects).doesNotHaveAnyElementsOfTypes(RequestBlocks.class);
     }
 
     @Test
     void fetchesNoMoreThanAreKept() {
         Backfill backfill = backfill(SyncSettings.DEFAULT.withKeptBlocks(250));
 
-        assertThat(effects.getFirst()).isEqualTo(new AskBlocks(FIRST, 251, 299));
+        assertThat(effects.getFirst()).isEqualTo(new RequestBlocks(FIRST, 251, 299));
         answer(backfill, 251, 299);
 
-        assertThat(backfill.left(HEAD)).isZero();
-        assertThat(backfill.left(2 * HEAD)).as("it does not begin again").isZero();
+        assertThat(backfill.remaining(HEAD)).isZero();
+        assertThat(backfill.remaining(2 * HEAD)).as("it does not begin again").isZero();
     }
 
     @Test
@@ -117,11 +117,11 @@ class BackfillTest {
 
         answer(backfill, 199, 208);
         assertThat(kept()).isEmpty();
-        assertThat(effects).contains(new AskBlocks(FIRST, 290, 299));
+        assertThat(effects).contains(new RequestBlocks(FIRST, 290, 299));
         answer(backfill, 290, 299);
 
         assertThat(kept()).hasSize(10);
-        assertThat(effects).as("and for more again").contains(new AskBlocks(FIRST, 270, 289));
+        assertThat(effects).as("and for more again").contains(new RequestBlocks(FIRST, 270, 289));
     }
 
     @Test
@@ -137,12 +137,13 @@ class BackfillTest {
         backfill.advance(HEAD, effects);
 
         assertThat(kept()).isEmpty();
-        assertThat(effects).contains(new Blame(FIRST, "block 299 is not the parent of block 300"));
+        assertThat(effects)
+                .contains(new Disconnect(FIRST, "block 299 is not the parent of block 300"));
         assertThat(effects)
                 .anySatisfy(effect ->
                         assertThat(effect)
                                 .isInstanceOfSatisfying(
-                                        AskBlocks.class,
+                                        RequestBlocks.class,
                                         ask -> assertThat(ask.peer()).isEqualTo(SECOND)));
     }
 
@@ -154,7 +155,7 @@ class BackfillTest {
         answer(backfill, 199, 299);
 
         assertThat(kept()).isEmpty();
-        assertThat(effects).contains(new Blame(FIRST, "its certificate does not hold"));
+        assertThat(effects).contains(new Disconnect(FIRST, "its certificate does not hold"));
     }
 
     @Test
@@ -165,7 +166,7 @@ class BackfillTest {
         backfill.expired(FIRST, 299);
         backfill.advance(HEAD, effects);
 
-        assertThat(effects).contains(new AskBlocks(SECOND, 199, 299));
+        assertThat(effects).contains(new RequestBlocks(SECOND, 199, 299));
     }
 
     @Test
@@ -176,7 +177,7 @@ class BackfillTest {
         backfill.peerGone(FIRST);
         backfill.advance(HEAD, effects);
 
-        assertThat(effects).contains(new AskBlocks(SECOND, 199, 299));
+        assertThat(effects).contains(new RequestBlocks(SECOND, 199, 299));
     }
 
     @Test

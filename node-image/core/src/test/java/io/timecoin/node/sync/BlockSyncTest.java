@@ -11,13 +11,13 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
-import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.sync.SyncEffect.Arm;
-import io.timecoin.node.sync.SyncEffect.AskBlocks;
-import io.timecoin.node.sync.SyncEffect.AskStatus;
-import io.timecoin.node.sync.SyncEffect.Blame;
-import io.timecoin.node.sync.SyncTimer.AskedLongEnough;
+import io.timecoin.node.sync.SyncEffect.Disconnect;
+import io.timecoin.node.sync.SyncEffect.RequestBlocks;
+import io.timecoin.node.sync.SyncEffect.RequestStatus;
 import io.timecoin.node.sync.SyncTimer.BlocksArrived;
+import io.timecoin.node.sync.SyncTimer.InitialQueryExpired;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,10 +58,10 @@ class BlockSyncTest {
         sync.peerReady(SECOND, NODE_TWO, true);
 
         sync.proved(FIRST, 0);
-        assertThat(sync.isAsking()).isTrue();
+        assertThat(sync.isQueryingHeights()).isTrue();
 
         sync.proved(SECOND, 0);
-        assertThat(sync.isAsking()).isFalse();
+        assertThat(sync.isQueryingHeights()).isFalse();
     }
 
     @Test
@@ -73,7 +73,7 @@ class BlockSyncTest {
         sync.proved(FIRST, 0);
         sync.proved(SECOND, 0);
 
-        assertThat(sync.isAsking()).isTrue();
+        assertThat(sync.isQueryingHeights()).isTrue();
     }
 
     @Test
@@ -91,27 +91,27 @@ class BlockSyncTest {
     void goesOnWithoutAnswersWhenItAskedLongEnough() {
         sync.start();
 
-        sync.timerFired(new AskedLongEnough());
+        sync.timerFired(new InitialQueryExpired());
 
-        assertThat(sync.isAsking()).isFalse();
+        assertThat(sync.isQueryingHeights()).isFalse();
         assertThat(sync.isBehind()).isFalse();
     }
 
     @Test
     void asksEachPeerForItsHeightWhenItConnects() {
-        assertThat(sync.peerReady(FIRST, NODE_ONE, true)).containsExactly(new AskStatus(FIRST));
+        assertThat(sync.peerReady(FIRST, NODE_ONE, true)).containsExactly(new RequestStatus(FIRST));
     }
 
     @Test
     void fetchesRangeByRangeOnAClaimThatIsNeverATarget() {
         sync.peerReady(FIRST, NODE_ONE, false);
 
-        assertThat(sync.claimed(FIRST, 150)).contains(new AskBlocks(FIRST, 1, 101));
+        assertThat(sync.claimed(FIRST, 150)).contains(new RequestBlocks(FIRST, 1, 101));
         assertThat(sync.isBehind()).isFalse();
 
         sync.received(FIRST, blocks(1, 101));
         assertThat(sync.timerFired(new BlocksArrived()))
-                .contains(new AskBlocks(FIRST, 102, 202), new AskStatus(FIRST));
+                .contains(new RequestBlocks(FIRST, 102, 202), new RequestStatus(FIRST));
         assertThat(appended).hasSize(101);
     }
 
@@ -122,7 +122,7 @@ class BlockSyncTest {
 
         assertThat(sync.received(FIRST, blocks(2, 2)))
                 .singleElement()
-                .isInstanceOf(SyncEffect.Blame.class);
+                .isInstanceOf(SyncEffect.Disconnect.class);
     }
 
     @Test
@@ -131,7 +131,7 @@ class BlockSyncTest {
         sync.peerReady(SECOND, NODE_TWO, true);
         sync.claimed(FIRST, 1_000_000);
 
-        assertThat(sync.proved(SECOND, 2)).contains(new AskBlocks(SECOND, 1, 2));
+        assertThat(sync.proved(SECOND, 2)).contains(new RequestBlocks(SECOND, 1, 2));
     }
 
     @Test
@@ -139,8 +139,8 @@ class BlockSyncTest {
         sync.peerReady(FIRST, NODE_ONE, true);
         sync.peerReady(SECOND, NODE_TWO, true);
 
-        assertThat(sync.proved(FIRST, 150)).contains(new AskBlocks(FIRST, 1, 101));
-        assertThat(sync.proved(SECOND, 150)).contains(new AskBlocks(SECOND, 102, 150));
+        assertThat(sync.proved(FIRST, 150)).contains(new RequestBlocks(FIRST, 1, 101));
+        assertThat(sync.proved(SECOND, 150)).contains(new RequestBlocks(SECOND, 102, 150));
         receive(SECOND, blocks(102, 150));
         assertThat(appended).isEmpty();
 
@@ -158,7 +158,7 @@ class BlockSyncTest {
         List<SyncEffect> effects = sync.received(FIRST, blocks(1, 101));
 
         assertThat(effects)
-                .contains(new AskBlocks(FIRST, 102, 150))
+                .contains(new RequestBlocks(FIRST, 102, 150))
                 .contains(new Arm(new BlocksArrived(), Duration.ZERO));
         assertThat(appended).isEmpty();
         sync.timerFired(new BlocksArrived());
@@ -173,7 +173,7 @@ class BlockSyncTest {
         List<SyncEffect> effects = receive(FIRST, blocks(1, 4));
 
         assertThat(appended).containsExactly(1L, 2L, 3L, 4L);
-        assertThat(effects).contains(new AskBlocks(FIRST, 5, 10));
+        assertThat(effects).contains(new RequestBlocks(FIRST, 5, 10));
     }
 
     @Test
@@ -185,7 +185,7 @@ class BlockSyncTest {
 
         List<SyncEffect> effects = sync.timerFired(new RequestExpired(FIRST, 1));
 
-        assertThat(effects).contains(new AskBlocks(SECOND, 1, 5));
+        assertThat(effects).contains(new RequestBlocks(SECOND, 1, 5));
         assertThat(receive(FIRST, blocks(1, 5))).isEmpty();
         assertThat(appended).isEmpty();
     }
@@ -221,8 +221,8 @@ class BlockSyncTest {
         List<SyncEffect> effects = receive(FIRST, List.of(block(1, -1), block(2, 0)));
 
         assertThat(effects)
-                .contains(new Blame(FIRST, "its certificate is not valid"))
-                .contains(new AskBlocks(SECOND, 1, 2));
+                .contains(new Disconnect(FIRST, "its certificate is not valid"))
+                .contains(new RequestBlocks(SECOND, 1, 2));
         assertThat(appended).isEmpty();
     }
 
@@ -254,7 +254,7 @@ class BlockSyncTest {
         sync.proved(FIRST, 3);
         sync.proved(SECOND, 3);
 
-        assertThat(sync.peerGone(FIRST)).contains(new AskBlocks(SECOND, 1, 3));
+        assertThat(sync.peerGone(FIRST)).contains(new RequestBlocks(SECOND, 1, 3));
     }
 
     @Test
@@ -268,7 +268,7 @@ class BlockSyncTest {
 
         List<SyncEffect> effects = receive(SECOND, blocks(304, 404));
 
-        assertThat(effects).contains(new AskBlocks(SECOND, 1, 101));
+        assertThat(effects).contains(new RequestBlocks(SECOND, 1, 101));
         receive(SECOND, blocks(1, 101));
         assertThat(appended).hasSize(404);
     }
@@ -285,7 +285,7 @@ class BlockSyncTest {
         sync.proved(again, 5);
         sync.peerGone(again);
 
-        assertThat(sync.proved(SECOND, 5)).contains(new AskBlocks(SECOND, 1, 5));
+        assertThat(sync.proved(SECOND, 5)).contains(new RequestBlocks(SECOND, 1, 5));
     }
 
     @Test
@@ -299,12 +299,12 @@ class BlockSyncTest {
                         this::append,
                         NOTHING_BELOW);
         wary.start();
-        wary.timerFired(new AskedLongEnough());
+        wary.timerFired(new InitialQueryExpired());
 
         assertThat(wary.target()).isEqualTo(7);
         assertThat(wary.isBehind()).isTrue();
         wary.peerReady(FIRST, NODE_ONE, true);
-        assertThat(wary.proved(FIRST, 7)).contains(new AskBlocks(FIRST, 1, 7));
+        assertThat(wary.proved(FIRST, 7)).contains(new RequestBlocks(FIRST, 1, 7));
         wary.received(FIRST, blocks(1, 7));
         wary.timerFired(new BlocksArrived());
         assertThat(wary.isBehind()).isFalse();
@@ -312,38 +312,38 @@ class BlockSyncTest {
 
     @Test
     void asksForAHundredAndOneBlocksAtMostAndNoMoreThanFourRangesAhead() {
-        List<AskBlocks> asked = new ArrayList<>();
+        List<RequestBlocks> asked = new ArrayList<>();
         for (int peer = 1; peer <= 8; peer++) {
             ConnectionId connection = new ConnectionId(peer);
             sync.peerReady(connection, NodeId.fromHex("%02x".formatted(peer).repeat(32)), true);
             sync.proved(connection, 10_000).stream()
-                    .filter(AskBlocks.class::isInstance)
-                    .map(AskBlocks.class::cast)
+                    .filter(RequestBlocks.class::isInstance)
+                    .map(RequestBlocks.class::cast)
                     .forEach(asked::add);
         }
 
         assertThat(asked)
                 .containsExactly(
-                        new AskBlocks(new ConnectionId(1), 1, 101),
-                        new AskBlocks(new ConnectionId(2), 102, 202),
-                        new AskBlocks(new ConnectionId(3), 203, 303),
-                        new AskBlocks(new ConnectionId(4), 304, 404));
+                        new RequestBlocks(new ConnectionId(1), 1, 101),
+                        new RequestBlocks(new ConnectionId(2), 102, 202),
+                        new RequestBlocks(new ConnectionId(3), 203, 303),
+                        new RequestBlocks(new ConnectionId(4), 304, 404));
     }
 
     @Test
     void afterEveryPeerHasTimedOutItIsStillBehindAndHasHeardNoQuorum() {
         connectBothAt(600);
-        sync.timerFired(new AskedLongEnough());
+        sync.timerFired(new InitialQueryExpired());
 
         sync.timerFired(new RequestExpired(FIRST, 1));
         sync.timerFired(new RequestExpired(SECOND, 102));
 
         assertThat(sync.isBehind()).isTrue();
         assertThat(sync.hasCaughtUp()).isFalse();
-        assertThat(sync.hasHeardQuorum()).isFalse();
-        assertThat(sync.proved(FIRST, 600)).contains(new AskBlocks(FIRST, 1, 101));
+        assertThat(sync.hasQuorumResponded()).isFalse();
+        assertThat(sync.proved(FIRST, 600)).contains(new RequestBlocks(FIRST, 1, 101));
         sync.proved(SECOND, 600);
-        assertThat(sync.hasHeardQuorum()).isTrue();
+        assertThat(sync.hasQuorumResponded()).isTrue();
     }
 
     @Test
@@ -389,11 +389,11 @@ class BlockSyncTest {
 
         assertThat(receive(SECOND, List.of(fullBlock(102))))
                 .as("the first peer's answer may be as large")
-                .noneMatch(AskBlocks.class::isInstance);
+                .noneMatch(RequestBlocks.class::isInstance);
 
         assertThat(receive(FIRST, List.of(fullBlock(1))))
-                .filteredOn(AskBlocks.class::isInstance)
-                .containsExactly(new AskBlocks(FIRST, 2, 101));
+                .filteredOn(RequestBlocks.class::isInstance)
+                .containsExactly(new RequestBlocks(FIRST, 2, 101));
     }
 
     @Test
@@ -407,8 +407,8 @@ class BlockSyncTest {
 
         assertThat(appended).hasSize(103);
         assertThat(effects)
-                .filteredOn(AskBlocks.class::isInstance)
-                .containsExactly(new AskBlocks(FIRST, 104, 105));
+                .filteredOn(RequestBlocks.class::isInstance)
+                .containsExactly(new RequestBlocks(FIRST, 104, 105));
     }
 
     private void connectBothAt(long height) {

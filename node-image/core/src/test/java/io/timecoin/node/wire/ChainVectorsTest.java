@@ -12,6 +12,8 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.wire.BlockMessage.BlockAnnouncement;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import io.timecoin.node.wire.codec.MessageCodec;
+import io.timecoin.node.wire.codec.Parsed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;

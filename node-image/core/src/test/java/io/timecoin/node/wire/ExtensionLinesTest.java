@@ -42,6 +42,8 @@ import io.timecoin.node.wire.StopMessage.AskToStop;
 import io.timecoin.node.wire.StopMessage.Goodbye;
 import io.timecoin.node.wire.StopMessage.StopAnswer;
 import io.timecoin.node.wire.StopMessage.StopWithdrawn;
+import io.timecoin.node.wire.codec.MessageCodec;
+import io.timecoin.node.wire.codec.Parsed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,8 @@ package io.timecoin.node.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.Vectors;
+import io.timecoin.node.wire.codec.MessageCodec;
+import io.timecoin.node.wire.codec.Parsed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

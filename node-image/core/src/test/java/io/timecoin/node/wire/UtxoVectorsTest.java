@@ -10,6 +10,8 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoStateHash;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.wire.codec.MessageCodec;
+import io.timecoin.node.wire.codec.Parsed;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.stream.Stream;

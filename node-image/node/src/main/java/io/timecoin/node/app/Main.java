@@ -2,7 +2,19 @@ package io.timecoin.node.app;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import io.timecoin.api.text.CheckedOutput;
-import io.timecoin.node.store.StoreRefused;
+import io.timecoin.node.app.command.ArchiveCommand;
+import io.timecoin.node.app.command.ConfigCommand;
+import io.timecoin.node.app.command.DataCommand;
+import io.timecoin.node.app.command.InitCommand;
+import io.timecoin.node.app.command.InspectCommand;
+import io.timecoin.node.app.command.KeysCommand;
+import io.timecoin.node.app.command.NodeExitCode;
+import io.timecoin.node.app.command.RunCommand;
+import io.timecoin.node.app.command.SnapshotCommand;
+import io.timecoin.node.app.command.StopCommand;
+import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.ConfigReader;
+import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -26,7 +38,7 @@ import picocli.CommandLine.IVersionProvider;
             ConfigCommand.class,
             KeysCommand.class,
             InspectCommand.class,
-            DataCommand.MakeBackup.class,
+            DataCommand.CreateBackup.class,
             ArchiveCommand.class,
             DataCommand.Restore.class,
             DataCommand.Verify.class,
@@ -70,7 +82,7 @@ public final class Main {
      * enables, the JDK's SHA-256 is ten times slower and its AES a hundred times slower.
      */
     static int execute(String... arguments) {
-        lookUpNamesAnew();
+        disableDnsCache();
         AmazonCorrettoCryptoProvider.install();
         return isPlainRun(arguments) ? run(arguments[2]) : runCommand(arguments);
     }
@@ -88,7 +100,7 @@ public final class Main {
      * Disables the JVM's DNS cache, so that each dial finds a peer that has moved as soon as DNS does. By default the
      * JVM caches for 30 s regardless of the TTL, and it reads these properties only at the first lookup.
      */
-    private static void lookUpNamesAnew() {
+    private static void disableDnsCache() {
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
@@ -108,7 +120,8 @@ public final class Main {
             return RunCommand.run(
                     ConfigReader.read(Path.of(configFile), System.getenv(), Map.of()));
         } catch (Exception e) {
-            OptionalInt code = explain(e, new PrintWriter(System.err, true, System.err.charset()));
+            OptionalInt code =
+                    reportFailure(e, new PrintWriter(System.err, true, System.err.charset()));
             if (code.isEmpty()) {
                 e.printStackTrace();
             }
@@ -119,20 +132,20 @@ public final class Main {
     public static CommandLine commandLine() {
         return new CommandLine(new Main())
                 .setExecutionExceptionHandler((failure, command, _) ->
-                        explain(failure, command.getErr()).orElseThrow(() -> failure));
+                        reportFailure(failure, command.getErr()).orElseThrow(() -> failure));
     }
 
     /** Prints an expected failure and returns its exit code; empty for a bug, which keeps its stack trace. */
-    private static OptionalInt explain(Exception failure, PrintWriter err) {
+    private static OptionalInt reportFailure(Exception failure, PrintWriter err) {
         return switch (failure) {
-            case BadConfiguration bad -> told(err, bad, NodeExitCode.BAD_CONFIGURATION);
-            case StoreRefused refused -> told(err, refused, NodeExitCode.DATA_REFUSED);
-            case IOException io -> told(err, io, NodeExitCode.FAILED);
+            case ConfigException bad -> printError(err, bad, NodeExitCode.BAD_CONFIGURATION);
+            case StoreException refused -> printError(err, refused, NodeExitCode.DATA_REFUSED);
+            case IOException io -> printError(err, io, NodeExitCode.FAILED);
             default -> OptionalInt.empty();
         };
     }
 
-    private static OptionalInt told(PrintWriter err, Exception failure, int exitCode) {
+    private static OptionalInt printError(PrintWriter err, Exception failure, int exitCode) {
         err.println("time-node: " + failure.getMessage());
         return OptionalInt.of(exitCode);
     }

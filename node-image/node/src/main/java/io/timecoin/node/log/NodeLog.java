@@ -1,27 +1,27 @@
 package io.timecoin.node.log;
 
 import io.timecoin.node.certificate.commit.Vote;
-import io.timecoin.node.core.NodeReport;
-import io.timecoin.node.core.NodeReport.BlockCommitted;
-import io.timecoin.node.core.NodeReport.BlockSynced;
-import io.timecoin.node.core.NodeReport.EvidenceFound;
-import io.timecoin.node.core.NodeReport.Halted;
-import io.timecoin.node.core.NodeReport.MessageRefused;
-import io.timecoin.node.core.NodeReport.OldBlockKept;
-import io.timecoin.node.core.NodeReport.OutputsDiffer;
-import io.timecoin.node.core.NodeReport.Peers;
-import io.timecoin.node.core.NodeReport.Restored;
-import io.timecoin.node.core.NodeReport.RoundStarted;
-import io.timecoin.node.core.NodeReport.Stops;
-import io.timecoin.node.core.NodeReport.SyncFinished;
-import io.timecoin.node.core.NodeReport.SyncStarted;
-import io.timecoin.node.core.NodeReport.TimedOut;
-import io.timecoin.node.core.NodeReport.TransactionHeldBack;
-import io.timecoin.node.core.NodeReport.WaitsToStop;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeReport.BlockBackfilled;
+import io.timecoin.node.core.event.NodeReport.BlockCommitted;
+import io.timecoin.node.core.event.NodeReport.BlockSynced;
+import io.timecoin.node.core.event.NodeReport.EvidenceFound;
+import io.timecoin.node.core.event.NodeReport.Halted;
+import io.timecoin.node.core.event.NodeReport.MessageRefused;
+import io.timecoin.node.core.event.NodeReport.Peers;
+import io.timecoin.node.core.event.NodeReport.Restored;
+import io.timecoin.node.core.event.NodeReport.RoundStarted;
+import io.timecoin.node.core.event.NodeReport.ShutdownDelayed;
+import io.timecoin.node.core.event.NodeReport.ShuttingDown;
+import io.timecoin.node.core.event.NodeReport.SyncFinished;
+import io.timecoin.node.core.event.NodeReport.SyncStarted;
+import io.timecoin.node.core.event.NodeReport.TimedOut;
+import io.timecoin.node.core.event.NodeReport.TransactionHeldBack;
+import io.timecoin.node.core.event.NodeReport.UtxoMismatch;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.masternode.Motion;
-import io.timecoin.node.stopping.StopReason;
+import io.timecoin.node.shutdown.ShutdownReason;
 import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +41,7 @@ public final class NodeLog {
 
     private final InstantSource clock;
     private final PeerLog peers;
-    private final FloodGate refusedMessages = new FloodGate();
+    private final LogRateLimiter refusedMessages = new LogRateLimiter();
 
     /** @param clock used to rate-limit the lines that peers can trigger */
     public NodeLog(InstantSource clock) {
@@ -54,73 +54,73 @@ public final class NodeLog {
         switch (report) {
             case Peers(var peer) -> peers.write(peer);
             case Restored restored ->
-                    Line.at(Level.INFO, CHAIN)
+                    LogLine.at(Level.INFO, CHAIN)
                             .with("height", restored.height())
                             .with("hash", restored.hash())
-                            .say("chain restored");
+                            .log("chain restored");
             case BlockCommitted block -> write(block);
             case NodeReport.Recovered recovered ->
-                    Line.at(Level.WARN, CHAIN)
+                    LogLine.at(Level.WARN, CHAIN)
                             .with("height", recovered.id().height())
                             .with("recovery", recovered.id().toString())
-                            .say("the chain continues by a recovery record");
-            case NodeReport.RulesBegun rules ->
-                    Line.at(Level.INFO, CHAIN)
+                            .log("the chain continues by a recovery record");
+            case NodeReport.RuleSetActivated rules ->
+                    LogLine.at(Level.INFO, CHAIN)
                             .with("height", rules.height())
                             .with("rules", rules.number())
-                            .say("the chain follows new rules");
+                            .log("the chain follows new rules");
             case NodeReport.MotionCarried carried -> write(carried);
             case RoundStarted round ->
-                    Line.at(Level.INFO, CONSENSUS)
+                    LogLine.at(Level.INFO, CONSENSUS)
                             .with("height", round.height())
                             .with("round", round.round())
                             .with("leader", round.leader())
-                            .say("round started");
+                            .log("round started");
             case SyncStarted sync ->
-                    Line.at(Level.INFO, CHAIN)
+                    LogLine.at(Level.INFO, CHAIN)
                             .with("height", sync.head())
                             .with("target", sync.target())
-                            .say("fetching missing blocks");
+                            .log("fetching missing blocks");
             case BlockSynced block -> write(block);
-            case OldBlockKept block -> write(block);
+            case BlockBackfilled block -> write(block);
             case SyncFinished sync ->
-                    Line.at(Level.INFO, CHAIN)
+                    LogLine.at(Level.INFO, CHAIN)
                             .with("height", sync.head())
-                            .say("caught up with the peers");
+                            .log("caught up with the peers");
             case EvidenceFound(Evidence evidence) -> write(evidence);
             case MessageRefused refused -> write(refused);
             // Metrics count these, and the start of a later round is logged.
             case TransactionHeldBack _, TimedOut _, NodeReport.Resent _ -> {}
-            case OutputsDiffer differ ->
-                    Line.at(Level.ERROR, CHAIN)
+            case UtxoMismatch differ ->
+                    LogLine.at(Level.ERROR, CHAIN)
                             .with("height", differ.height())
                             .with("reason", differ.reason())
-                            .say(
+                            .log(
                                     "the outputs here are not those that the masternodes certified:"
                                             + " rebuilding it from the blocks, and signing nothing"
                                             + " meanwhile");
             case Halted halted ->
-                    Line.at(Level.ERROR, CONSENSUS)
+                    LogLine.at(Level.ERROR, CONSENSUS)
                             .with("reason", halted.reason())
-                            .say("halted: this node signs nothing more");
-            case WaitsToStop(int lacking) ->
-                    Line.at(Level.INFO, CONSENSUS)
+                            .log("halted: this node signs nothing more");
+            case ShutdownDelayed(int lacking) ->
+                    LogLine.at(Level.INFO, CONSENSUS)
                             .with("lacking", lacking)
-                            .say(
+                            .log(
                                     "shutdown requested: waiting until the quorum can tolerate losing this"
                                             + " node. time-node stop --now does not wait");
-            case Stops(StopReason reason) ->
-                    Line.at(Level.INFO, CONSENSUS).with("because", reason).say("stopping");
+            case ShuttingDown(ShutdownReason reason) ->
+                    LogLine.at(Level.INFO, CONSENSUS).with("because", reason).log("stopping");
         }
     }
 
     private static void write(NodeReport.MotionCarried carried) {
         Motion.Kind kind = carried.motion().kind();
         boolean isFailure = kind == Motion.Kind.UNSEAT || kind == Motion.Kind.ABSENT;
-        Line.at(isFailure ? Level.WARN : Level.INFO, CHAIN)
+        LogLine.at(isFailure ? Level.WARN : Level.INFO, CHAIN)
                 .with("height", carried.height())
                 .with("masternode", NodeId.of(carried.motion().key()).toHex())
-                .say(
+                .log(
                         switch (kind) {
                             case SEAT -> "a standby was seated";
                             case UNSEAT -> "a silent voter was unseated";
@@ -130,34 +130,34 @@ public final class NodeLog {
     }
 
     private static void write(BlockCommitted block) {
-        Line.at(Level.INFO, CHAIN)
+        LogLine.at(Level.INFO, CHAIN)
                 .with("height", block.height())
                 .with("hash", block.hash())
                 .with("round", block.round())
                 .with("signatures", block.signatures())
                 .with("afterSlot", block.afterSlot())
-                .say("block committed");
+                .log("block committed");
         if (block.missed()) {
-            Line.at(Level.WARN, CHAIN)
+            LogLine.at(Level.WARN, CHAIN)
                     .with("height", block.height())
                     .with("afterSlot", block.afterSlot())
-                    .say("slot missed: the next one opened before the block was committed");
+                    .log("slot missed: the next one opened before the block was committed");
         }
     }
 
     private static void write(BlockSynced block) {
         boolean milestone = block.height() % SYNC_LINE_EVERY == 0;
-        Line.at(milestone ? Level.INFO : Level.DEBUG, CHAIN)
+        LogLine.at(milestone ? Level.INFO : Level.DEBUG, CHAIN)
                 .with("height", block.height())
                 .with("hash", block.hash())
-                .say("block fetched");
+                .log("block fetched");
     }
 
-    private static void write(OldBlockKept block) {
+    private static void write(BlockBackfilled block) {
         boolean milestone = block.height() % SYNC_LINE_EVERY == 1;
-        Line.at(milestone ? Level.INFO : Level.DEBUG, CHAIN)
+        LogLine.at(milestone ? Level.INFO : Level.DEBUG, CHAIN)
                 .with("height", block.height())
-                .say("old block fetched");
+                .log("old block fetched");
     }
 
     private static void write(Evidence evidence) {
@@ -168,19 +168,19 @@ public final class NodeLog {
                     case Evidence.TwoProposals two -> "two proposals at height " + two.height();
                     case Evidence.TwoApprovals two -> "approvals of two spends of " + two.output();
                 };
-        Line.at(Level.WARN, CONSENSUS)
+        LogLine.at(Level.WARN, CONSENSUS)
                 .with("signer", evidence.signer().toHex())
                 .with("signed", what)
-                .say("a masternode signed twice: its key may be in use in two places");
+                .log("a masternode signed twice: its key may be in use in two places");
     }
 
     private void write(MessageRefused refused) {
-        if (refusedMessages.admits(clock.instant())) {
-            Line line =
-                    Line.at(Level.WARN, PEERS)
+        if (refusedMessages.tryAcquire(clock.instant())) {
+            LogLine line =
+                    LogLine.at(Level.WARN, PEERS)
                             .with("connection", refused.connection().toString())
                             .with("reason", refused.reason());
-            refusedMessages.finish(line).say("message refused");
+            refusedMessages.addWithheldCount(line).log("message refused");
         }
     }
 }

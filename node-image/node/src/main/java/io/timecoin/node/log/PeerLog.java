@@ -1,16 +1,16 @@
 package io.timecoin.node.log;
 
-import io.timecoin.node.peers.PeerReport;
-import io.timecoin.node.peers.PeerReport.AddressBanned;
-import io.timecoin.node.peers.PeerReport.ConnectionRefused;
-import io.timecoin.node.peers.PeerReport.DialFailed;
-import io.timecoin.node.peers.PeerReport.DuplicateResolved;
-import io.timecoin.node.peers.PeerReport.HandshakeBegun;
-import io.timecoin.node.peers.PeerReport.HandshakeCompleted;
-import io.timecoin.node.peers.PeerReport.HandshakeFailed;
-import io.timecoin.node.peers.PeerReport.LineRefused;
-import io.timecoin.node.peers.PeerReport.PeerLost;
-import io.timecoin.node.peers.PeerReport.PongMissed;
+import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerReport.AddressBanned;
+import io.timecoin.node.peers.api.PeerReport.ConnectionRefused;
+import io.timecoin.node.peers.api.PeerReport.DialFailed;
+import io.timecoin.node.peers.api.PeerReport.DuplicateResolved;
+import io.timecoin.node.peers.api.PeerReport.HandshakeBegun;
+import io.timecoin.node.peers.api.PeerReport.HandshakeCompleted;
+import io.timecoin.node.peers.api.PeerReport.HandshakeFailed;
+import io.timecoin.node.peers.api.PeerReport.LineRefused;
+import io.timecoin.node.peers.api.PeerReport.PeerLost;
+import io.timecoin.node.peers.api.PeerReport.PongMissed;
 import java.time.InstantSource;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Logs peer events. Those that any remote host can trigger are rate-limited per kind by {@link FloodGate}. */
+/** Logs peer events. Those that any remote host can trigger are rate-limited per kind by {@link LogRateLimiter}. */
 final class PeerLog {
     private static final Logger LOG = LoggerFactory.getLogger("peers");
 
     private final InstantSource clock;
-    private final SortedMap<String, FloodGate> gates = new TreeMap<>();
+    private final SortedMap<String, LogRateLimiter> gates = new TreeMap<>();
 
     PeerLog(InstantSource clock) {
         this.clock = clock;
@@ -33,36 +33,36 @@ final class PeerLog {
     void write(PeerReport report) {
         switch (report) {
             case HandshakeBegun begun ->
-                    Line.at(Level.DEBUG, LOG)
+                    LogLine.at(Level.DEBUG, LOG)
                             .with("address", begun.remote().toString())
                             .with("direction", begun.direction())
-                            .say("connection opened");
+                            .log("connection opened");
             case HandshakeCompleted done ->
-                    Line.at(Level.INFO, LOG)
+                    LogLine.at(Level.INFO, LOG)
                             .with(done.peer())
                             .with("version", done.peer().version())
                             .with("encrypted", done.peer().encrypted())
                             .with("took", done.took())
-                            .say("handshake completed");
+                            .log("handshake completed");
             case HandshakeFailed failed -> write(failed);
             case ConnectionRefused refused -> write(refused);
             case DuplicateResolved duplicate ->
-                    Line.at(Level.INFO, LOG)
+                    LogLine.at(Level.INFO, LOG)
                             .with(duplicate.peer())
                             .with("kept", duplicate.kept().toString())
                             .with("ended", duplicate.ended().toString())
-                            .say("second connection of this peer closed");
+                            .log("second connection of this peer closed");
             case PeerLost lost ->
-                    Line.at(Level.WARN, LOG)
+                    LogLine.at(Level.WARN, LOG)
                             .with(lost.peer())
                             .with("reason", lost.reason())
                             .with("detail", lost.detail())
-                            .say("connection lost");
+                            .log("connection lost");
             case PongMissed missed ->
-                    Line.at(Level.WARN, LOG)
+                    LogLine.at(Level.WARN, LOG)
                             .with(missed.peer())
                             .with("missed", missed.missed())
-                            .say("no answer to ping");
+                            .log("no answer to ping");
             case LineRefused refused -> write(refused);
             case AddressBanned banned ->
                     limited(
@@ -117,10 +117,10 @@ final class PeerLog {
                                 .with("attempts", failed.attempts()));
     }
 
-    private void limited(String what, Level level, UnaryOperator<Line> fields) {
-        FloodGate gate = gates.computeIfAbsent(what, _ -> new FloodGate());
-        if (gate.admits(clock.instant())) {
-            gate.finish(fields.apply(Line.at(level, LOG))).say(what);
+    private void limited(String what, Level level, UnaryOperator<LogLine> fields) {
+        LogRateLimiter gate = gates.computeIfAbsent(what, _ -> new LogRateLimiter());
+        if (gate.tryAcquire(clock.instant())) {
+            gate.addWithheldCount(fields.apply(LogLine.at(level, LOG))).log(what);
         }
     }
 }

@@ -13,13 +13,13 @@ final class ClockMetrics {
     private volatile long offsetMillis;
     private volatile Optional<Instant> headTime = Optional.empty();
 
-    ClockMetrics(Meters meters, InstantSource clock) {
-        meters.watch(
+    ClockMetrics(MetricFactory metrics, InstantSource clock) {
+        metrics.functionGauge(
                 "clock.offset",
                 "How far the clocks of the peers are ahead of this node's: the median",
                 "seconds",
                 () -> offsetMillis / MILLIS_PER_SECOND);
-        meters.watch(
+        metrics.functionGauge(
                 "chain.ahead",
                 "How far the slot of the newest block lies in the future; otherwise 0",
                 "seconds",
@@ -30,7 +30,7 @@ final class ClockMetrics {
                                 .orElse(0L));
     }
 
-    void show(NodeStatus status) {
+    void update(NodeStatus status) {
         offsetMillis = status.clockOffsetMillis();
         // A genesis may lie in the future on purpose.
         headTime = status.chain().headTime().filter(_ -> status.chain().height() > 0);

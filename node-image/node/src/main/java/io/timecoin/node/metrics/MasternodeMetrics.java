@@ -20,45 +20,47 @@ final class MasternodeMetrics {
     private final AtomicLong rulesKnown;
     private final AtomicLong rulesAwaited;
 
-    MasternodeMetrics(Meters meters) {
+    MasternodeMetrics(MetricFactory metrics) {
         waitingToStop =
-                meters.figure(
+                metrics.gauge(
                         "masternodes.waiting.to.stop",
                         "Masternodes delaying their shutdown to protect the quorum");
-        rulesInForce = meters.figure("rules.in.force", "Active rule set");
-        rulesKnown = meters.figure("rules.known", "Newest rule set that this node supports");
+        rulesInForce = metrics.gauge("rules.in.force", "Active rule set");
+        rulesKnown = metrics.gauge("rules.known", "Newest rule set that this node supports");
         rulesAwaited =
-                meters.figure(
+                metrics.gauge(
                         "rules.waiting.for",
                         "Masternodes that have not signalled the next rule set");
-        active = meters.rows("masternodes.active", "Masternodes with a recent heartbeat, by tier");
+        active =
+                metrics.multiGauge(
+                        "masternodes.active", "Masternodes with a recent heartbeat, by tier");
         uptime =
-                meters.rows(
+                metrics.multiGauge(
                         "masternodes.uptime.ratio",
                         "Mean uptime from verified heartbeats, by tier");
         witnesses =
-                meters.rows(
+                metrics.multiGauge(
                         "masternodes.witnesses",
                         "Mean number of witnesses of the newest heartbeat, by tier");
         belowUptime =
-                meters.rows(
+                metrics.multiGauge(
                         "masternodes.below.uptime",
                         "Masternodes below the expected uptime, by tier");
     }
 
-    void show(NodeStatus status) {
+    void update(NodeStatus status) {
         List<TierActivity> tiers = status.consensus().tiers();
         waitingToStop.set(status.waitingToStop().size());
         rulesInForce.set(status.rules().inForce());
         rulesKnown.set(status.rules().known());
         rulesAwaited.set(status.rules().waitingFor().size());
-        show(active, tiers, TierActivity::active);
-        show(uptime, tiers, TierActivity::uptime);
-        show(witnesses, tiers, TierActivity::witnesses);
-        show(belowUptime, tiers, TierActivity::belowUptime);
+        update(active, tiers, TierActivity::active);
+        update(uptime, tiers, TierActivity::uptime);
+        update(witnesses, tiers, TierActivity::witnesses);
+        update(belowUptime, tiers, TierActivity::belowUptime);
     }
 
-    private static void show(
+    private static void update(
             MultiGauge rows, List<TierActivity> tiers, ToDoubleFunction<TierActivity> figure) {
         rows.register(
                 tiers.stream()

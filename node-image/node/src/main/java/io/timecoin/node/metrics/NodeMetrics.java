@@ -4,25 +4,25 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.timecoin.node.consensus.ConsensusTimeout;
-import io.timecoin.node.core.NodeReport;
-import io.timecoin.node.core.NodeReport.BlockCommitted;
-import io.timecoin.node.core.NodeReport.BlockSynced;
-import io.timecoin.node.core.NodeReport.EvidenceFound;
-import io.timecoin.node.core.NodeReport.Halted;
-import io.timecoin.node.core.NodeReport.MessageRefused;
-import io.timecoin.node.core.NodeReport.OldBlockKept;
-import io.timecoin.node.core.NodeReport.OutputsDiffer;
-import io.timecoin.node.core.NodeReport.Peers;
-import io.timecoin.node.core.NodeReport.Restored;
-import io.timecoin.node.core.NodeReport.RoundStarted;
-import io.timecoin.node.core.NodeReport.Stops;
-import io.timecoin.node.core.NodeReport.SyncFinished;
-import io.timecoin.node.core.NodeReport.SyncStarted;
-import io.timecoin.node.core.NodeReport.TimedOut;
-import io.timecoin.node.core.NodeReport.TransactionHeldBack;
-import io.timecoin.node.core.NodeReport.WaitsToStop;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeReport.BlockBackfilled;
+import io.timecoin.node.core.event.NodeReport.BlockCommitted;
+import io.timecoin.node.core.event.NodeReport.BlockSynced;
+import io.timecoin.node.core.event.NodeReport.EvidenceFound;
+import io.timecoin.node.core.event.NodeReport.Halted;
+import io.timecoin.node.core.event.NodeReport.MessageRefused;
+import io.timecoin.node.core.event.NodeReport.Peers;
+import io.timecoin.node.core.event.NodeReport.Restored;
+import io.timecoin.node.core.event.NodeReport.RoundStarted;
+import io.timecoin.node.core.event.NodeReport.ShutdownDelayed;
+import io.timecoin.node.core.event.NodeReport.ShuttingDown;
+import io.timecoin.node.core.event.NodeReport.SyncFinished;
+import io.timecoin.node.core.event.NodeReport.SyncStarted;
+import io.timecoin.node.core.event.NodeReport.TimedOut;
+import io.timecoin.node.core.event.NodeReport.TransactionHeldBack;
+import io.timecoin.node.core.event.NodeReport.UtxoMismatch;
 import io.timecoin.node.finality.api.FinalityNotice;
-import io.timecoin.node.finality.api.PoolSize;
+import io.timecoin.node.finality.api.MempoolSize;
 import io.timecoin.node.status.NodeStatus;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -77,55 +77,55 @@ public final class NodeMetrics {
      */
     public NodeMetrics(MeterRegistry registry, InstantSource clock, int blockIntervalSeconds) {
         this.clock = clock;
-        Meters meters = new Meters(registry);
-        meters.figure("block.interval.seconds", "Block interval of the chain")
+        MetricFactory metrics = new MetricFactory(registry);
+        metrics.gauge("block.interval.seconds", "Block interval of the chain")
                 .set(blockIntervalSeconds);
-        meters.figure("start.timestamp.seconds", "Unix time at which this node started")
+        metrics.gauge("start.timestamp.seconds", "Unix time at which this node started")
                 .set(clock.instant().getEpochSecond());
-        peers = new PeerMetrics(meters);
-        transactions = new TransactionMetrics(meters);
-        masternodes = new MasternodeMetrics(meters);
-        clocks = new ClockMetrics(meters, clock);
-        height = meters.figure("height", "Height of the newest block");
+        peers = new PeerMetrics(metrics);
+        transactions = new TransactionMetrics(metrics);
+        masternodes = new MasternodeMetrics(metrics);
+        clocks = new ClockMetrics(metrics, clock);
+        height = metrics.gauge("height", "Height of the newest block");
         lastBlock =
-                meters.figure(
+                metrics.gauge(
                         "last.block.timestamp.seconds",
                         "Unix time at which the newest block was committed or fetched");
-        committed = meters.counter("blocks.committed", "Blocks committed through consensus");
-        synced = meters.counter("blocks.synced", "Blocks fetched from peers");
-        oldBlocks = meters.counter("blocks.backfilled", "Old blocks backfilled");
+        committed = metrics.counter("blocks.committed", "Blocks committed through consensus");
+        synced = metrics.counter("blocks.synced", "Blocks fetched from peers");
+        oldBlocks = metrics.counter("blocks.backfilled", "Old blocks backfilled");
         afterSlot =
-                meters.timer(
+                metrics.timer(
                         "commit.after.slot",
                         "Time from the start of a slot to the commit of its block",
                         COMMIT_BUCKETS);
-        meters.watchCount(
+        metrics.functionCounter(
                 "slots.missed",
                 "Blocks committed after the next slot had opened",
                 missedSlots,
                 AtomicLong::get);
         extraRounds =
-                meters.counter("rounds.extra", "Consensus rounds beyond the first of a height");
+                metrics.counter("rounds.extra", "Consensus rounds beyond the first of a height");
         timeouts =
-                meters.counters(
+                metrics.counters(
                         "timeouts",
                         "Consensus timeouts, by step",
                         "awaited",
                         ConsensusTimeout.Kind.class);
-        round = meters.figure("round", "Current consensus round; above 0, an earlier round failed");
-        syncing = meters.figure("syncing", "1 while the node is behind its peers");
-        evidence = meters.counter("evidence", "Evidence of double-signing");
+        round = metrics.gauge("round", "Current consensus round; above 0, an earlier round failed");
+        syncing = metrics.gauge("syncing", "1 while the node is behind its peers");
+        evidence = metrics.counter("evidence", "Evidence of double-signing");
         refusedMessages =
-                meters.counter(
+                metrics.counter(
                         "messages.refused", "Messages from connected peers that were rejected");
         heldBack =
-                meters.counter(
+                metrics.counter(
                         "transactions.held.back",
                         "Transactions withheld from reference nodes to avoid overloading them");
-        resent = meters.counter("consensus.resent", "Copies of votes and proposals sent again");
-        halted = meters.figure("halted", "1 if this node has halted and stopped signing");
+        resent = metrics.counter("consensus.resent", "Copies of votes and proposals sent again");
+        halted = metrics.gauge("halted", "1 if this node has halted and stopped signing");
         rebuiltFor =
-                meters.figure(
+                metrics.gauge(
                         "outputs.rebuilt.height",
                         "Height at which the UTXO set was last rebuilt after a mismatch; 0 for never");
     }
@@ -143,44 +143,44 @@ public final class NodeMetrics {
             case TimedOut(var timeout) -> timeouts.count(timeout.kind());
             case SyncStarted _ -> syncing.set(1);
             case BlockSynced block -> {
-                newest(block.height());
+                recordHead(block.height());
                 synced.increment();
             }
-            case OldBlockKept _ -> oldBlocks.increment();
+            case BlockBackfilled _ -> oldBlocks.increment();
             case SyncFinished _ -> syncing.set(0);
             case EvidenceFound _ -> evidence.increment();
             case MessageRefused _ -> refusedMessages.increment();
             case TransactionHeldBack _ -> heldBack.increment();
             case NodeReport.Resent(int copies) -> resent.increment(copies);
-            case OutputsDiffer differ -> showRebuild(differ.height());
+            case UtxoMismatch differ -> setRebuildHeight(differ.height());
             case Halted _ -> halted.set(1);
-            case WaitsToStop _,
-                    Stops _,
-                    NodeReport.RulesBegun _,
+            case ShutdownDelayed _,
+                    ShuttingDown _,
+                    NodeReport.RuleSetActivated _,
                     NodeReport.Recovered _,
                     NodeReport.MotionCarried _ -> {}
         }
     }
 
     /** Sets the height at which the UTXO set was last rebuilt; 0 for never. */
-    public void showRebuild(long forHeight) {
+    public void setRebuildHeight(long forHeight) {
         rebuiltFor.set(forHeight);
     }
 
     /** Sets the number of missed slots. A counter must not decrease, so a downward correction is ignored. */
-    public void showMissedSlots(long count) {
+    public void setMissedSlots(long count) {
         missedSlots.accumulateAndGet(count, Math::max);
     }
 
     /** Updates the masternode and clock metrics. */
-    public void show(NodeStatus status) {
-        masternodes.show(status);
-        clocks.show(status);
+    public void update(NodeStatus status) {
+        masternodes.update(status);
+        clocks.update(status);
     }
 
     /** Updates the mempool size metrics. */
-    public void show(PoolSize size) {
-        transactions.show(size);
+    public void update(MempoolSize size) {
+        transactions.update(size);
     }
 
     /** Counts a change of a transaction's state. */
@@ -189,13 +189,13 @@ public final class NodeMetrics {
     }
 
     private void count(BlockCommitted block) {
-        newest(block.height());
+        recordHead(block.height());
         round.set(0);
         committed.increment();
         afterSlot.record(block.afterSlot());
     }
 
-    private void newest(long committedHeight) {
+    private void recordHead(long committedHeight) {
         height.set(committedHeight);
         lastBlock.set(clock.instant().getEpochSecond());
     }

@@ -4,21 +4,21 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
-import io.timecoin.node.peers.CloseReason;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
-import io.timecoin.node.peers.PeerInfo;
-import io.timecoin.node.peers.PeerReport;
-import io.timecoin.node.peers.PeerReport.AddressBanned;
-import io.timecoin.node.peers.PeerReport.ConnectionRefused;
-import io.timecoin.node.peers.PeerReport.DialFailed;
-import io.timecoin.node.peers.PeerReport.DuplicateResolved;
-import io.timecoin.node.peers.PeerReport.HandshakeBegun;
-import io.timecoin.node.peers.PeerReport.HandshakeCompleted;
-import io.timecoin.node.peers.PeerReport.HandshakeFailed;
-import io.timecoin.node.peers.PeerReport.LineRefused;
-import io.timecoin.node.peers.PeerReport.PeerLost;
-import io.timecoin.node.peers.PeerReport.PongMissed;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerReport.AddressBanned;
+import io.timecoin.node.peers.api.PeerReport.ConnectionRefused;
+import io.timecoin.node.peers.api.PeerReport.DialFailed;
+import io.timecoin.node.peers.api.PeerReport.DuplicateResolved;
+import io.timecoin.node.peers.api.PeerReport.HandshakeBegun;
+import io.timecoin.node.peers.api.PeerReport.HandshakeCompleted;
+import io.timecoin.node.peers.api.PeerReport.HandshakeFailed;
+import io.timecoin.node.peers.api.PeerReport.LineRefused;
+import io.timecoin.node.peers.api.PeerReport.PeerLost;
+import io.timecoin.node.peers.api.PeerReport.PongMissed;
 import io.timecoin.node.wire.LineFault;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -60,54 +60,54 @@ final class PeerMetrics {
     private final Counter bans;
     private final Counter failedDials;
 
-    PeerMetrics(Meters meters) {
+    PeerMetrics(MetricFactory metrics) {
         for (Direction direction : Direction.values()) {
             peers.put(
                     direction,
-                    meters.figure(
+                    metrics.gauge(
                             "peers",
                             "Established connections, by direction",
                             "direction",
                             CountersByKind.tag(direction)));
         }
-        encrypted = meters.figure("peers.encrypted", "Established connections that are encrypted");
+        encrypted = metrics.gauge("peers.encrypted", "Established connections that are encrypted");
         matrix =
-                meters.rows(
+                metrics.multiGauge(
                         "peer.connected",
                         "1 for each connected peer, with direction, version and encryption");
         begun =
-                meters.counters(
+                metrics.counters(
                         "handshakes.begun",
                         "Handshakes started, by direction",
                         "direction",
                         Direction.class);
         completed =
-                meters.timer("handshake", "Duration of completed handshakes", HANDSHAKE_BUCKETS);
+                metrics.timer("handshake", "Duration of completed handshakes", HANDSHAKE_BUCKETS);
         failed =
-                meters.counters(
+                metrics.counters(
                         "handshakes.failed",
                         "Handshakes that failed, by reason",
                         "reason",
                         CloseReason.class);
         refused =
-                meters.counters(
+                metrics.counters(
                         "connections.refused",
                         "Connections refused by this node, by reason",
                         "reason",
                         CloseReason.class);
-        duplicates = meters.counter("duplicates", "Duplicate connections closed");
+        duplicates = metrics.counter("duplicates", "Duplicate connections closed");
         lost =
-                meters.counters(
+                metrics.counters(
                         "connections.lost",
                         "Established connections that closed, by reason",
                         "reason",
                         CloseReason.class);
-        missedPongs = meters.counter("pongs.missed", "Ping intervals without any traffic");
+        missedPongs = metrics.counter("pongs.missed", "Ping intervals without any traffic");
         refusedLines =
-                meters.counters(
+                metrics.counters(
                         "lines.refused", "Malformed messages, by fault", "fault", LineFault.class);
-        bans = meters.counter("bans", "Peer addresses banned");
-        failedDials = meters.counter("dials.failed", "Failed outbound connection attempts");
+        bans = metrics.counter("bans", "Peer addresses banned");
+        failedDials = metrics.counter("dials.failed", "Failed outbound connection attempts");
     }
 
     void count(PeerReport report) {
@@ -132,10 +132,10 @@ final class PeerMetrics {
             case AddressBanned _ -> bans.increment();
             case DialFailed _ -> failedDials.increment();
         }
-        showReady();
+        updateConnected();
     }
 
-    private void showReady() {
+    private void updateConnected() {
         peers.forEach((direction, figure) ->
                 figure.set(
                         ready.values().stream()

@@ -19,17 +19,19 @@ public final class ProcessMetrics {
 
     /** Registers the metrics. */
     public static void register(MeterRegistry registry) {
-        Meters meters = new Meters(registry);
+        MetricFactory metrics = new MetricFactory(registry);
         Runtime runtime = Runtime.getRuntime();
-        meters.watch(
+        metrics.functionGauge(
                 "heap.used",
                 "Heap in use, garbage included",
                 "bytes",
                 () -> runtime.totalMemory() - runtime.freeMemory());
-        meters.watch("heap.committed", "Committed heap memory", "bytes", runtime::totalMemory);
-        meters.watchTotal("cpu", "CPU time of the process", "seconds", ProcessMetrics::cpuSeconds);
+        metrics.functionGauge(
+                "heap.committed", "Committed heap memory", "bytes", runtime::totalMemory);
+        metrics.functionCounterWithUnit(
+                "cpu", "CPU time of the process", "seconds", ProcessMetrics::cpuSeconds);
         if (Files.isReadable(MEMORY)) {
-            meters.watch(
+            metrics.functionGauge(
                     "resident.memory",
                     "Resident memory of the process",
                     "bytes",

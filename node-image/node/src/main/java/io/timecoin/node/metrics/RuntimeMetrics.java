@@ -41,21 +41,21 @@ public final class RuntimeMetrics {
         Duration.ofMillis(10), Duration.ofMillis(50), Duration.ofMillis(250), Duration.ofSeconds(1)
     };
 
-    private final Meters meters;
+    private final MetricFactory metrics;
     private final Timer steps;
     private final Timer writes;
     private final Timer checks;
     private final Timer finality;
 
     public RuntimeMetrics(MeterRegistry registry) {
-        meters = new Meters(registry);
-        steps = meters.timer("step", "Time that the core spends on one event", STEP_BUCKETS);
-        writes = meters.timer("store.write", "Duration of synced store writes", WRITE_BUCKETS);
+        metrics = new MetricFactory(registry);
+        steps = metrics.timer("step", "Time that the core spends on one event", STEP_BUCKETS);
+        writes = metrics.timer("store.write", "Duration of synced store writes", WRITE_BUCKETS);
         checks =
-                meters.timer(
+                metrics.timer(
                         "signature.check", "Duration of signature verifications", CHECK_BUCKETS);
         finality =
-                meters.timer(
+                metrics.timer(
                         "finality",
                         "Time to finality of payments submitted to this node",
                         FINALITY_BUCKETS);
@@ -63,17 +63,18 @@ public final class RuntimeMetrics {
 
     /** Exports the depth and the delay of the event loop's queue. The suppliers must be thread-safe. */
     public void watchInbox(IntSupplier depth, Supplier<Duration> delay) {
-        meters.watch(
+        metrics.functionGauge(
                 "event.loop.delay",
                 "How long the oldest queued event has waited",
                 "seconds",
                 () -> (double) delay.get().toMillis() / Duration.ofSeconds(1).toMillis());
-        meters.watch("inbox", "Events queued for the event loop", "events", depth::getAsInt);
+        metrics.functionGauge(
+                "inbox", "Events queued for the event loop", "events", depth::getAsInt);
     }
 
     /** Exports the expiry of the RPC port's certificate. The supplier must be thread-safe. */
     public void watchCertificate(Supplier<Optional<Instant>> expiry) {
-        meters.watch(
+        metrics.functionGauge(
                 "rpc.certificate.expiry.timestamp",
                 "Unix time at which the TLS certificate of the RPC port expires; 0 without TLS",
                 "seconds",
@@ -82,7 +83,8 @@ public final class RuntimeMetrics {
 
     /** Exports the size of the data directory. */
     public void watchData(Path directory) {
-        meters.watch("data", "Size of the data directory", "bytes", () -> size(directory.toFile()));
+        metrics.functionGauge(
+                "data", "Size of the data directory", "bytes", () -> size(directory.toFile()));
     }
 
     /** A file that the store deletes during the scan counts as 0. */
@@ -93,22 +95,22 @@ public final class RuntimeMetrics {
     }
 
     /** Records the time to finality of a payment submitted to this node. */
-    public void finalized(Duration took) {
+    public void recordFinality(Duration took) {
         finality.record(took);
     }
 
     /** Records the time that the core spent on one event. */
-    public void stepped(Duration took) {
+    public void recordStep(Duration took) {
         steps.record(took);
     }
 
     /** Records the duration of one signature verification. */
-    public void checked(Duration took) {
+    public void recordVerification(Duration took) {
         checks.record(took);
     }
 
     /** Records the duration of one synced batch write. */
-    public void stored(Duration took) {
+    public void recordWrite(Duration took) {
         writes.record(took);
     }
 }

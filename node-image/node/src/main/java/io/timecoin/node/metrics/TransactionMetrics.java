@@ -1,7 +1,7 @@
 package io.timecoin.node.metrics;
 
 import io.timecoin.node.finality.api.FinalityNotice;
-import io.timecoin.node.finality.api.PoolSize;
+import io.timecoin.node.finality.api.MempoolSize;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Exports transaction outcomes and the mempool size. Use it only on the event loop; any thread may scrape. */
@@ -17,21 +17,21 @@ final class TransactionMetrics {
     private final AtomicLong pending;
     private final AtomicLong pendingBytes;
 
-    TransactionMetrics(Meters meters) {
+    TransactionMetrics(MetricFactory metrics) {
         fates =
-                meters.counters(
+                metrics.counters(
                         "transactions",
                         "Transactions accepted, finalized, included in a block or dropped",
                         "fate",
                         Fate.class);
-        pending = meters.figure("transactions.pending", "Transactions in the mempool");
+        pending = metrics.gauge("transactions.pending", "Transactions in the mempool");
         pendingBytes =
-                meters.figure(
+                metrics.gauge(
                         "transactions.pending.bytes",
                         "Serialized size of the transactions in the mempool");
     }
 
-    void show(PoolSize size) {
+    void update(MempoolSize size) {
         pending.set(size.transactions());
         pendingBytes.set(size.bytes());
     }

@@ -2,7 +2,7 @@ package io.timecoin.node.net;
 
 import io.netty.handler.ssl.SslHandler;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.peers.Direction;
+import io.timecoin.node.peers.api.Direction;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -51,8 +51,8 @@ final class LinkEncryption {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
             context.init(
-                    new KeyManager[] {ThrowawayCertificate.create()},
-                    new TrustManager[] {new Anyone()},
+                    new KeyManager[] {EphemeralCertificate.create()},
+                    new TrustManager[] {new TrustAllManager()},
                     null);
             context.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
             context.getClientSessionContext().setSessionCacheSize(CACHED_SESSIONS);
@@ -84,7 +84,7 @@ final class LinkEncryption {
     }
 
     /** Accepts every certificate, because authentication does not rely on them. */
-    private static final class Anyone extends X509ExtendedTrustManager {
+    private static final class TrustAllManager extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

@@ -59,7 +59,7 @@ final class MessageDecoder extends ByteToMessageDecoder {
         switch (state) {
             case HANDSHAKE, OPEN -> {
                 if (!waits.getAsBoolean()) {
-                    cut(context, in, out);
+                    decodeFrame(context, in, out);
                 }
             }
             case HELD -> {}
@@ -67,18 +67,18 @@ final class MessageDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private void cut(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    private void decodeFrame(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         boolean marked = in.getByte(in.readerIndex()) == Framing.MARK;
         if (marked && state == State.OPEN) {
-            cutMarked(context, in, out);
+            decodeLengthPrefixed(context, in, out);
         } else if (marked && anyLine) {
             refuse(context);
         } else {
-            cutLine(context, in, out);
+            decodeLine(context, in, out);
         }
     }
 
-    private void cutMarked(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    private void decodeLengthPrefixed(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (in.readableBytes() < Framing.HEADER_BYTES) {
             return;
         }
@@ -92,7 +92,7 @@ final class MessageDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private void cutLine(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    private void decodeLine(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         int end = in.indexOf(in.readerIndex() + scanned, in.writerIndex(), (byte) '\n');
         int length = end < 0 ? in.readableBytes() : end - in.readerIndex();
         if (length > limit) {

@@ -1,8 +1,8 @@
 package io.timecoin.node.net;
 
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.NodeHello;
 import java.security.SecureRandom;
 import java.util.Collection;
@@ -17,29 +17,29 @@ import java.util.function.Consumer;
 /** Tracks the open peer connections and enforces shared limits. Confined to the I/O thread unless noted. */
 final class OpenConnections {
     /** Small payments of all peers that may be queued at weight 1: 70 ms of work, by which a vote may be delayed. */
-    static final int LIGHT_PLACES = 768;
+    static final int SMALL_PAYMENT_PERMITS = 768;
 
-    private final Semaphore lightPlaces = new Semaphore(LIGHT_PLACES);
+    private final Semaphore lightPlaces = new Semaphore(SMALL_PAYMENT_PERMITS);
     private final SortedMap<ConnectionId, PeerConnection> open = new TreeMap<>();
     private final SecureRandom random = new SecureRandom();
     private final InboundSlots slots;
     private final PeerNetworkListener listener;
-    private final SocketFigures figures = new SocketFigures();
-    private final HeldBytes unfinished;
-    private final HeldBytes answers;
+    private final SocketStats stats = new SocketStats();
+    private final SharedByteLimit unfinished;
+    private final SharedByteLimit answers;
     private boolean paused;
 
     OpenConnections(NetworkSettings settings, PeerNetworkListener listener) {
         this.slots = new InboundSlots(settings.maxInbound(), settings.maxInboundPerAddress());
         this.unfinished =
-                new HeldBytes(
+                new SharedByteLimit(
                         settings.maxUnfinishedBytes(),
                         dropping(
                                 DropReason.UNFINISHED_LINES,
                                 "unfinished lines",
                                 settings.maxUnfinishedBytes()));
         this.answers =
-                new HeldBytes(
+                new SharedByteLimit(
                         settings.maxAnswerBytes(),
                         dropping(
                                 DropReason.QUEUE_FULL,
@@ -51,7 +51,7 @@ final class OpenConnections {
     /** Adds a newly opened connection; returns false if an inbound limit is reached. */
     boolean add(PeerConnection connection) {
         if (connection.direction == Direction.INBOUND && !slots.take(connection.remote.host())) {
-            figures.countTurnedAway();
+            stats.countRejected();
             return false;
         }
         open.put(connection.id, connection);
@@ -61,32 +61,32 @@ final class OpenConnections {
         return true;
     }
 
-    /** Returns false if all {@link #LIGHT_PLACES} are in use. */
-    boolean takeLightPlace() {
+    /** Returns false if all {@link #SMALL_PAYMENT_PERMITS} are in use. */
+    boolean tryAcquireSmallPaymentPermit() {
         return lightPlaces.tryAcquire();
     }
 
     /** Called by the thread that handled the payment. */
-    void releaseLightPlace() {
+    void releaseSmallPaymentPermit() {
         lightPlaces.release();
     }
 
     void remove(PeerConnection connection) {
-        holdsUnfinished(connection, 0);
-        holdsAnswers(connection, 0);
+        setUnfinishedBytes(connection, 0);
+        setResponseBytes(connection, 0);
         if (open.remove(connection.id, connection) && connection.direction == Direction.INBOUND) {
             slots.release(connection.remote.host());
         }
     }
 
     /** Records the bytes of partially received messages that a connection holds. */
-    void holdsUnfinished(PeerConnection connection, long bytes) {
+    void setUnfinishedBytes(PeerConnection connection, long bytes) {
         unfinished.set(connection.id, bytes);
-        figures.setUnfinished(unfinished.total());
+        stats.setUnfinished(unfinished.total());
     }
 
     /** Records the bytes of single-recipient messages queued on a connection. */
-    void holdsAnswers(PeerConnection connection, long bytes) {
+    void setResponseBytes(PeerConnection connection, long bytes) {
         answers.set(connection.id, bytes);
     }
 
@@ -109,14 +109,14 @@ final class OpenConnections {
 
     void setPaused(boolean busy) {
         if (busy && !paused) {
-            figures.countPause();
+            stats.countPause();
         }
         paused = busy;
         all().forEach(connection -> connection.setPaused(busy));
     }
 
-    SocketFigures figures() {
-        return figures;
+    SocketStats stats() {
+        return stats;
     }
 
     private Bytes newNonce() {
@@ -158,14 +158,14 @@ final class OpenConnections {
      * Enforces a memory limit shared by all connections, by dropping the largest holder when the total exceeds it.
      * Confined to the I/O thread.
      */
-    private static final class HeldBytes {
+    private static final class SharedByteLimit {
         private final SortedMap<ConnectionId, Long> held = new TreeMap<>();
         private final long max;
         private final Consumer<ConnectionId> giveWay;
         private long total;
 
         /** @param giveWay drops a connection, which releases its bytes */
-        HeldBytes(long max, Consumer<ConnectionId> giveWay) {
+        SharedByteLimit(long max, Consumer<ConnectionId> giveWay) {
             this.max = max;
             this.giveWay = giveWay;
         }

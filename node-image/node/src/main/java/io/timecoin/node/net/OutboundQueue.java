@@ -39,7 +39,7 @@ final class OutboundQueue {
 
     private final Channel channel;
     private final NetworkSettings settings;
-    private final SocketFigures figures;
+    private final SocketStats stats;
     private final LongConsumer ownBytesChanged;
     private final BiConsumer<DropReason, String> drop;
     private final Queue<Line> lines = new ArrayDeque<>();
@@ -60,12 +60,12 @@ final class OutboundQueue {
     OutboundQueue(
             Channel channel,
             NetworkSettings settings,
-            SocketFigures figures,
+            SocketStats stats,
             LongConsumer ownBytesChanged,
             BiConsumer<DropReason, String> drop) {
         this.channel = channel;
         this.settings = settings;
-        this.figures = figures;
+        this.stats = stats;
         this.ownBytesChanged = ownBytesChanged;
         this.drop = drop;
     }
@@ -95,11 +95,11 @@ final class OutboundQueue {
             addOwn(line.bytes.length);
         }
         fillSocket();
-        watch();
+        scheduleWriteDeadline();
     }
 
     /** Returns whether an identical message is queued. */
-    boolean holds(byte[] line) {
+    boolean contains(byte[] line) {
         return lines.stream().anyMatch(waiting -> Arrays.equals(waiting.bytes, line));
     }
 
@@ -169,7 +169,7 @@ final class OutboundQueue {
 
     private void add(long bytes) {
         queuedBytes += bytes;
-        figures.addQueued(bytes);
+        stats.addQueued(bytes);
     }
 
     private void addOwn(long bytes) {
@@ -177,7 +177,7 @@ final class OutboundQueue {
         ownBytesChanged.accept(ownBytes);
     }
 
-    private void watch() {
+    private void scheduleWriteDeadline() {
         if (watched || queuedBytes == 0) {
             return;
         }
@@ -186,12 +186,12 @@ final class OutboundQueue {
         var _ =
                 channel.eventLoop()
                         .schedule(
-                                () -> check(before),
+                                () -> checkWriteDeadline(before),
                                 settings.writeDeadline().toMillis(),
                                 TimeUnit.MILLISECONDS);
     }
 
-    private void check(long before) {
+    private void checkWriteDeadline(long before) {
         watched = false;
         if (!channel.isActive()) {
             return;
@@ -201,7 +201,7 @@ final class OutboundQueue {
                     DropReason.NOT_READING,
                     "the peer has not read for " + settings.writeDeadline());
         } else {
-            watch();
+            scheduleWriteDeadline();
         }
     }
 }

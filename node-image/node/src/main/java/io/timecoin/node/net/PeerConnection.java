@@ -9,14 +9,14 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.timecoin.node.address.PeerAddress;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.MessageCodec;
-import io.timecoin.node.wire.Parsed;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import io.timecoin.node.wire.codec.MessageCodec;
+import io.timecoin.node.wire.codec.Parsed;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +40,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
      * Messages encrypted and flushed together, because a tick sends many under load. Without TLS each is flushed
      * separately: a reference node loses lines that arrive in parts (protocol.md, Reference nodes).
      */
-    private static final int WRITTEN_TOGETHER = 64;
+    private static final int FLUSH_BATCH = 64;
 
     private enum State {
         OPEN,
@@ -100,8 +100,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                 new OutboundQueue(
                         channel,
                         settings,
-                        connections.figures(),
-                        bytes -> connections.holdsAnswers(this, bytes),
+                        connections.stats(),
+                        bytes -> connections.setResponseBytes(this, bytes),
                         this::drop);
     }
 
@@ -121,7 +121,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     /** Returns whether an identical message is still queued for the peer. */
     boolean hasQueued(byte[] line) {
-        return queue.holds(line);
+        return queue.contains(line);
     }
 
     /** Sends a framed message to this peer only. */
@@ -144,7 +144,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         held = false;
         lines.allowLines(bytes);
         channel.pipeline().context(beforeLines).fireChannelRead(Unpooled.EMPTY_BUFFER);
-        applyReading();
+        updateAutoRead();
     }
 
     /**
@@ -156,7 +156,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (lines.unfinishedBytes() > 0) {
-            drop(DropReason.NOT_ENCRYPTED, "the peer sent data before the connection was encrypted");
+            drop(
+                    DropReason.NOT_ENCRYPTED,
+                    "the peer sent data before the connection was encrypted");
             return;
         }
         lastInTheClear.ifPresent(queue::write);
@@ -166,7 +168,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
         SslHandler handler = encryption.newHandler(direction);
         tls = Optional.of(handler);
-        channel.pipeline().addFirst(handler, new FlushConsolidationHandler(WRITTEN_TOGETHER, true));
+        channel.pipeline().addFirst(handler, new FlushConsolidationHandler(FLUSH_BATCH, true));
         handler.handshakeFuture().addListener(done -> onEncrypted(handler, done.cause()));
     }
 
@@ -181,7 +183,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     /** Pauses or resumes reads for backpressure from the node. */
     void setPaused(boolean busy) {
         paused = busy;
-        applyReading();
+        updateAutoRead();
     }
 
     /**
@@ -193,12 +195,12 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         state = State.CLOSING;
-        applyReading();
-        queue.finish(this::endOwnSide);
+        updateAutoRead();
+        queue.finish(this::halfClose);
         var _ =
                 channel.eventLoop()
                         .schedule(
-                                this::endNow,
+                                this::closeNow,
                                 settings.closeDeadline().toMillis(),
                                 TimeUnit.MILLISECONDS);
     }
@@ -207,7 +209,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext context) {
         if (!connections.add(this)) {
             state = State.CLOSED;
-            endNow();
+            closeNow();
         }
     }
 
@@ -221,7 +223,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         if (state == State.OPEN) {
-            connections.holdsUnfinished(this, lines.unfinishedBytes());
+            connections.setUnfinishedBytes(this, lines.unfinishedBytes());
         }
     }
 
@@ -253,18 +255,19 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private void onLine(byte[] line) {
         long started = System.nanoTime();
         Parsed parsed = codec.parse(line);
-        connections.figures().addParsing(System.nanoTime() - started);
+        connections.stats().addParsing(System.nanoTime() - started);
         switch (parsed) {
             case Parsed.Ok ok -> {
                 int weight =
-                        isSmallPayment(ok.message(), line) && connections.takeLightPlace()
+                        isSmallPayment(ok.message(), line)
+                                        && connections.tryAcquireSmallPaymentPermit()
                                 ? 1
                                 : WEIGHT;
                 if (unhandled.addAndGet(weight) >= PeerNetwork.MAX_UNHANDLED_PAYMENTS) {
                     full = true;
                     // Recheck: messages handled before the flag was set will not trigger a resume.
                     full = unhandled.get() > RESUME_AT;
-                    applyReading();
+                    updateAutoRead();
                 }
                 listener.messageReceived(id, ok.message(), () -> onHandled(weight));
             }
@@ -280,23 +283,23 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     /** Called by the thread that handled the message. */
     private void onHandled(int weight) {
         if (weight < WEIGHT) {
-            connections.releaseLightPlace();
+            connections.releaseSmallPaymentPermit();
         }
         int left = unhandled.addAndGet(-weight);
         if (left <= RESUME_AT && left + weight > RESUME_AT && full) {
             try {
-                channel.eventLoop().execute(this::readOn);
+                channel.eventLoop().execute(this::resumeReading);
             } catch (RejectedExecutionException stopped) {
                 // The network has shut down, so there is nothing to read.
             }
         }
     }
 
-    private void readOn() {
+    private void resumeReading() {
         if (state == State.OPEN) {
             full = false;
             channel.pipeline().context(beforeLines).fireChannelRead(Unpooled.EMPTY_BUFFER);
-            applyReading();
+            updateAutoRead();
         }
     }
 
@@ -304,7 +307,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         switch (signal) {
             case HELD -> {
                 held = true;
-                applyReading();
+                updateAutoRead();
             }
             case TOO_LONG ->
                     listener.lineRefused(
@@ -312,7 +315,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void applyReading() {
+    private void updateAutoRead() {
         channel.config().setAutoRead(state == State.CLOSING || !(paused || held || full));
     }
 
@@ -320,14 +323,14 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     void drop(DropReason reason, String detail) {
         if (state == State.OPEN) {
             state = State.DROPPED;
-            connections.figures().countDropped(reason);
+            connections.stats().countDropped(reason);
             endReason = detail;
         }
-        endNow();
+        closeNow();
     }
 
     /** Half-closes the socket, after sending close_notify if it uses TLS. */
-    private void endOwnSide() {
+    private void halfClose() {
         if (tls.isPresent()) {
             var _ = tls.get().closeOutbound();
         }
@@ -335,7 +338,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** The result is ignored, because the channel reports its closure either way. */
-    private void endNow() {
+    private void closeNow() {
         var _ = channel.close();
     }
 }

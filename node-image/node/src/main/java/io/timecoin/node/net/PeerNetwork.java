@@ -14,13 +14,13 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.ChannelMatchers;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.timecoin.node.address.PeerAddress;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.MessageCodec;
+import io.timecoin.node.wire.codec.MessageCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -129,7 +129,7 @@ public final class PeerNetwork {
      * Batches several calls of this object on the I/O thread, which then wakes once and flushes each encrypted
      * connection once. The calls must not block, and a later direct call may overtake them.
      */
-    public void together(Runnable calls) {
+    public void batch(Runnable calls) {
         onLoop(calls);
     }
 
@@ -236,15 +236,15 @@ public final class PeerNetwork {
     }
 
     /** Returns the live socket statistics; always the same object. */
-    public SocketFigures figures() {
-        return connections.figures();
+    public SocketStats stats() {
+        return connections.stats();
     }
 
     /** Closes all connections gracefully, within the close deadline, and stops the I/O thread. */
     public void shutdown() {
         channels.close(ChannelMatchers.isServerChannel()).awaitUninterruptibly();
         // Queued in two hops like the calls of the last tick, so as not to overtake them.
-        together(() -> connections.all().forEach(peer -> close(peer.id)));
+        batch(() -> connections.all().forEach(peer -> close(peer.id)));
         channels.newCloseFuture()
                 .awaitUninterruptibly(settings.closeDeadline().toMillis() + SHUTDOWN_MILLIS);
         group.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();

@@ -2,8 +2,8 @@ package io.timecoin.node.net;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 

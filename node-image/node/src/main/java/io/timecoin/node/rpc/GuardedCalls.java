@@ -8,6 +8,7 @@ import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc.Invoker;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
+import io.timecoin.node.rpc.methods.NodeUnavailableException;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
@@ -28,7 +29,7 @@ final class GuardedCalls {
                     "withdrawrecovery");
 
     /** Methods that load whole blocks or build long lists before their result can be charged to the budget. */
-    private static final Set<String> BULKY =
+    private static final Set<String> MEMORY_HEAVY =
             Set.of(
                     "decoderawtransaction",
                     "getaddresshistory",
@@ -41,9 +42,9 @@ final class GuardedCalls {
                     "listunspent");
 
     /** Each may use about 20 MB of heap for a full block. Further calls wait. */
-    private static final int BULKY_AT_ONCE = 2;
+    private static final int MAX_CONCURRENT_HEAVY = 2;
 
-    private final Semaphore bulky = new Semaphore(BULKY_AT_ONCE, true);
+    private final Semaphore bulky = new Semaphore(MAX_CONCURRENT_HEAVY, true);
 
     /**
      * Returns the invoker for one request or message. Only {@link Payload#of(JsonNode)} can serialize its results.
@@ -63,7 +64,7 @@ final class GuardedCalls {
                 Method.Result begun = pipelined.begin(parameters);
                 return () -> orBusy(begun);
             }
-            JsonNode result = orBusy(() -> callInTurn(method, parameters, memory));
+            JsonNode result = orBusy(() -> callThrottled(method, parameters, memory));
             return () -> result;
         };
     }
@@ -77,9 +78,9 @@ final class GuardedCalls {
         }
     }
 
-    private JsonNode callInTurn(Method method, Parameters parameters, MemoryBudget.Lease memory)
+    private JsonNode callThrottled(Method method, Parameters parameters, MemoryBudget.Lease memory)
             throws CallException, InterruptedException {
-        if (!BULKY.contains(method.name())) {
+        if (!MEMORY_HEAVY.contains(method.name())) {
             return call(method, parameters, memory);
         }
         bulky.acquire();

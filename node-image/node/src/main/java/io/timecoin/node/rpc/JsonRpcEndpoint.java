@@ -3,7 +3,7 @@ package io.timecoin.node.rpc;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.timecoin.node.rpc.feed.NoticeFeed;
 import io.timecoin.node.rpc.feed.SubscribedClient;
-import io.timecoin.node.rpc.http.Access;
+import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.http.Payload;
 import io.timecoin.node.rpc.http.Request;
@@ -13,6 +13,8 @@ import io.timecoin.node.rpc.jsonrpc.JsonRpc;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc.CallBudget;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc.Invoker;
 import io.timecoin.node.rpc.jsonrpc.Method;
+import io.timecoin.node.rpc.methods.Methods;
+import io.timecoin.node.rpc.methods.NodeQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,8 +25,8 @@ final class JsonRpcEndpoint {
     private final Predicate<String> served;
     private final List<Method> methods;
     private final JsonRpc plain;
-    private final CallLimit limit;
-    private final Access access;
+    private final CallRateLimiter limit;
+    private final AccessControl access;
     private final GuardedCalls calls = new GuardedCalls();
     private final NoticeFeed feed;
 
@@ -32,7 +34,7 @@ final class JsonRpcEndpoint {
         this.served = name -> settings.methods().isEmpty() || settings.methods().contains(name);
         this.methods = Methods.of(node, served);
         this.plain = serve(SubscribedClient.unavailable());
-        this.limit = new CallLimit(settings.callsPerSecond(), System::nanoTime);
+        this.limit = new CallRateLimiter(settings.callsPerSecond(), System::nanoTime);
         this.access = settings.access();
         this.feed = feed;
     }

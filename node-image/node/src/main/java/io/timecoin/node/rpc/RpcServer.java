@@ -3,12 +3,13 @@ package io.timecoin.node.rpc;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.rpc.feed.NoticeFeed;
-import io.timecoin.node.rpc.http.Access;
+import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.rpc.http.Router;
-import io.timecoin.node.rpc.http.ServerCertificate;
 import io.timecoin.node.rpc.http.SocketRoute;
+import io.timecoin.node.rpc.methods.NodeQuery;
+import io.timecoin.node.rpc.tls.ServerCertificate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -56,7 +57,7 @@ public final class RpcServer implements AutoCloseable {
      */
     public static RpcServer startWaiting(InetSocketAddress listen, String reason)
             throws IOException {
-        Access nobody = new Access(List.of(), Set.of());
+        AccessControl nobody = new AccessControl(List.of(), Set.of());
         return listen(
                 listen,
                 HttpLimits.DEFAULT,

@@ -1,8 +1,8 @@
 package io.timecoin.node.rpc;
 
-import io.timecoin.node.rpc.http.Access;
+import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.HttpLimits;
-import io.timecoin.node.rpc.http.ServerCertificate;
+import io.timecoin.node.rpc.tls.ServerCertificate;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  */
 public record RpcSettings(
         InetSocketAddress listen,
-        Access access,
+        AccessControl access,
         Set<String> methods,
         int callsPerSecond,
         HttpLimits limits,
@@ -36,7 +36,7 @@ public record RpcSettings(
     public static RpcSettings of(InetSocketAddress listen, Cookie cookie) {
         return new RpcSettings(
                 listen,
-                new Access(List.of(cookie.token()), Set.of()),
+                new AccessControl(List.of(cookie.token()), Set.of()),
                 Set.of(),
                 CALLS_PER_SECOND,
                 HttpLimits.DEFAULT,

@@ -5,14 +5,22 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.consensus.ConsensusRecord.Reading;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.consensus.ConsensusRecord.ReadResult;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.MembershipCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.DirectoryLock;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.table.BlockHashIndex;
+import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.sync.BlockSource;
 import io.timecoin.node.sync.Checkpoint;
 import java.nio.file.Path;
@@ -26,16 +34,16 @@ import java.util.function.Function;
  * Persists a node's blocks, certificates, UTXO set, locks and consensus record. One thread writes, {@link Housekeeping}
  * runs in the background, and any thread may read.
  *
- * <p>Every method throws {@link StoreRefused} if the store is unusable; the process must then stop.
+ * <p>Every method throws {@link StoreException} if the store is unusable; the process must then stop.
  */
 public final class ChainStore implements BlockSource, AutoCloseable {
     /** Key of the height up to which the columns derived from blocks are complete. */
     static final Bytes INDEXED = Bytes.utf8("indexed");
 
     /** Key of the membership after the head; absent while it is the genesis membership. */
-    static final Bytes MEMBERSHIP = Bytes.utf8("membership");
+    public static final Bytes MEMBERSHIP = Bytes.utf8("membership");
 
-    static final Bytes BEGINS = Bytes.utf8("begins");
+    static final Bytes BASE_HEIGHT = Bytes.utf8("begins");
     static final Bytes HEAD = Bytes.utf8("head");
     static final Bytes PRUNED_BELOW = Bytes.utf8("pruned-below");
     static final Bytes REBUILT_FOR = Bytes.utf8("rebuilt-for");
@@ -44,11 +52,11 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     private final Path directory;
     private final Database database;
-    private final RowReads rows;
-    private final BlockHashes hashes;
+    private final RowReader rows;
+    private final BlockHashIndex hashes;
     private final StoreWriter writer;
     private final IndexBacklog backlog;
-    private final LedgerStore money;
+    private final LedgerStore ledger;
 
     /** Lock held while adding, deleting or migrating blocks below the head. */
     private final Object oldBlocks = new Object();
@@ -56,16 +64,17 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     /** Releases the directory lock. */
     private final Runnable release;
 
-    private ChainStore(Path directory, Database database, Formats formats, Runnable release) {
+    private ChainStore(
+            Path directory, Database database, StorageFormats formats, Runnable release) {
         this.directory = directory;
         this.database = database;
         this.rows = database.rows();
 
-        this.hashes = new BlockHashes(database);
+        this.hashes = new BlockHashIndex(database);
         Journal journal = Journal.read(directory, rows);
-        CertificatePages pages = new CertificatePages(directory, rows);
+        CertificatePageTable pages = new CertificatePageTable(directory, rows);
         this.backlog = new IndexBacklog(directory, database);
-        this.money = new LedgerStore(directory, rows, journal, pages, backlog);
+        this.ledger = new LedgerStore(directory, rows, journal, pages, backlog);
         this.writer = new StoreWriter(directory, database, formats, journal, pages, backlog);
         this.release = release;
     }
@@ -74,45 +83,45 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      * Opens or creates the store in a data directory, and checks that it is intact and belongs to this network and this
      * key.
      *
-     * @throws StoreRefused with a one-line message that gives the problem and the remedy
+     * @throws StoreException with a one-line message that gives the problem and the remedy
      */
     public static ChainStore open(Path directory, StoreIdentity identity) {
-        return open(directory, identity, Formats.KNOWN);
+        return open(directory, identity, StorageFormats.KNOWN);
     }
 
-    static ChainStore open(Path directory, StoreIdentity identity, Formats formats) {
-        DirectoryLock lock = DirectoryLock.take(directory);
+    static ChainStore open(Path directory, StoreIdentity identity, StorageFormats formats) {
+        DirectoryLock lock = DirectoryLock.acquire(directory);
         try {
             Database database = StoreFiles.openOrCreate(directory, identity, formats);
             try {
                 return new ChainStore(directory, database, formats, lock::close)
                         .prepare(identity.genesis());
-            } catch (StoreRefused e) {
+            } catch (StoreException e) {
                 database.close();
                 throw e;
             }
-        } catch (StoreRefused e) {
+        } catch (StoreException e) {
             lock.close();
             throw e;
         }
     }
 
     private ChainStore prepare(Genesis genesis) {
-        writer.takeOver();
-        new ChainCheck(directory, this).head();
+        writer.cacheFormat();
+        new ConsistencyCheck(directory, this).checkHead();
         consensusRecord();
         if (isIndexed()) {
-            backlog.resume(money, height());
+            backlog.resume(ledger, height());
         } else {
             rebuild(genesis);
         }
-        hashes.complete(begins(), height());
+        hashes.indexMissing(baseHeight(), height());
         return this;
     }
 
     /** Wraps a database that the caller opens and closes. */
-    static ChainStore in(Path directory, Database database) {
-        return new ChainStore(directory, database, Formats.KNOWN, () -> {});
+    public static ChainStore wrap(Path directory, Database database) {
+        return new ChainStore(directory, database, StorageFormats.KNOWN, () -> {});
     }
 
     /**
@@ -122,11 +131,13 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      * @return the new location of the old store
      */
     public static Path reset(Path directory, StoreIdentity identity, boolean forgetVotes) {
-        try (DirectoryLock _ = DirectoryLock.take(directory)) {
-            List<StoreFiles.Promise> promises = StoreFiles.promisesOf(directory, forgetVotes);
+        try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
+            List<StoreFiles.SigningState> promises =
+                    StoreFiles.readSigningState(directory, forgetVotes);
             Path aside = StoreFiles.setAside(directory);
-            try (Database database = StoreFiles.openOrCreate(directory, identity, Formats.KNOWN)) {
-                database.write(writes -> StoreFiles.keep(writes, promises));
+            try (Database database =
+                    StoreFiles.openOrCreate(directory, identity, StorageFormats.KNOWN)) {
+                database.write(writes -> StoreFiles.putSigningState(writes, promises));
             }
             return aside;
         }
@@ -139,7 +150,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Writes the batch atomically and syncs it to disk before returning. */
     public void write(List<Write> batch) {
-        if (BatchWrites.last(batch, Write.KeepOld.class).isEmpty()) {
+        if (BatchWriter.last(batch, Write.SaveBackfilled.class).isEmpty()) {
             writer.write(this, batch);
             return;
         }
@@ -170,7 +181,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         if (height < 0) {
             return Optional.empty();
         }
-        return money.block(height)
+        return ledger.block(height)
                 .map(block -> new CertifiedBlock(block, existingCertificate(height)));
     }
 
@@ -182,7 +193,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     CommitCertificate existingCertificate(long height) {
         return certificate(height)
                 .orElseThrow(() ->
-                        StoreRefused.corrupt(directory, "certificate " + height + " is missing"));
+                        StoreException.corrupt(directory, "certificate " + height + " is missing"));
     }
 
     /** Returns a block's commit certificate, even if the block was pruned. */
@@ -197,14 +208,14 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     /**
      * Checks that the store has no different block at the checkpoint's height.
      *
-     * @throws StoreRefused if it has one
+     * @throws StoreException if it has one
      */
-    public void require(Checkpoint trusted) {
+    public void requireCheckpoint(Checkpoint trusted) {
         certificate(trusted.height())
                 .map(CommitCertificate::block)
                 .filter(found -> !found.equals(trusted.hash()))
                 .ifPresent(found -> {
-                    throw StoreRefused.untrusted(
+                    throw StoreException.untrusted(
                             directory, trusted.height(), found.toHex(), trusted.hash().toHex());
                 });
     }
@@ -233,8 +244,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /** Returns the read access to transactions and outputs. */
-    public LedgerStore money() {
-        return money;
+    public LedgerStore ledger() {
+        return ledger;
     }
 
     /** Returns the last finalized node version: its rollout is complete, and older versions may not return. */
@@ -247,12 +258,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      * (rollouts.md, When it fails).
      */
     public void finalizeVersion(String version) {
-        writer.moveOn(new Formats.Occasion.RolloutComplete());
+        writer.migrateIfDue(new StorageFormats.Trigger.RolloutComplete());
         StoreFiles.finalizeVersion(database, version);
     }
 
     /**
-     * Runs one {@link Pruning} step, and returns false if there was nothing to do. The genesis block is kept.
+     * Runs one {@link Pruner} step, and returns false if there was nothing to do. The genesis block is kept.
      *
      * @param height the lowest height above genesis to keep; the head is always kept
      */
@@ -261,7 +272,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
             long below = Math.min(height, height());
             boolean isDue = below > lowest();
             if (isDue) {
-                new Pruning(directory, database, this).step(below);
+                new Pruner(directory, database, this).step(below);
             }
             return isDue;
         }
@@ -279,13 +290,13 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     boolean isMigrating() {
-        return IndexMigration.isUnderWay(rows);
+        return IndexMigration.isInProgress(rows);
     }
 
     /** Returns the lowest height above genesis whose block is stored; 1 if nothing is pruned. */
     @Override
     public long lowest() {
-        return money.lowest();
+        return ledger.lowest();
     }
 
     /** Returns the height of the last block that failed to apply and caused a UTXO set rebuild; 0 if none. */
@@ -304,14 +315,14 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /** Returns the lowest height above genesis with any stored data; above 1 after a snapshot restore. */
-    long begins() {
-        return number(BEGINS, "the lowest height").orElse(1L);
+    long baseHeight() {
+        return number(BASE_HEIGHT, "the lowest height").orElse(1L);
     }
 
     /**
      * Rebuilds the UTXO set, the membership and all indexes from the blocks.
      *
-     * @throws StoreRefused if blocks are pruned, or do not produce the state that their certificates commit to
+     * @throws StoreException if blocks are pruned, or do not produce the state that their certificates commit to
      */
     public void rebuild(Genesis genesis) {
         Optional<ChainState> head = head();
@@ -319,14 +330,13 @@ public final class ChainStore implements BlockSource, AutoCloseable {
             return;
         }
         if (lowest() > 1) {
-            throw StoreRefused.corrupt(
+            throw StoreException.corrupt(
                     directory,
-                    "cannot rebuild the UTXO set: blocks below %d are pruned"
-                            .formatted(lowest()));
+                    "cannot rebuild the UTXO set: blocks below %d are pruned".formatted(lowest()));
         }
         backlog.catchUp();
-        new Rebuild(directory, database, this, genesis).run(head.get());
-        hashes.complete(begins(), height());
+        new Reindexer(directory, database, this, genesis).run(head.get());
+        hashes.indexMissing(baseHeight(), height());
     }
 
     /** Whether all data derived from the blocks is present; older versions did not store all of it. */
@@ -345,12 +355,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
      */
     public long verify() {
         database.verifyChecksums();
-        return new ChainCheck(directory, this).all();
+        return new ConsistencyCheck(directory, this).checkAll();
     }
 
     /** Checks that the masternodes have certified this store's chain. */
-    void prove(CopyProof proof) {
-        head().ifPresent(state -> proof.check(directory, this, checked(state.height())));
+    public void verifyCertified(ChainVerifier verifier) {
+        head().ifPresent(state -> verifier.check(directory, this, checkedBlock(state.height())));
     }
 
     /** Returns the height of the head; 0 if there is none. */
@@ -358,7 +368,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return head().map(ChainState::height).orElse(0L);
     }
 
-    Optional<ChainState> head() {
+    public Optional<ChainState> head() {
         return read(Column.META, HEAD, "the head", StoreCodec::toHead);
     }
 
@@ -370,24 +380,25 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return rows.get(Column.CONSENSUS, StoreFiles.RECORD)
                 .map(image ->
                         switch (ConsensusRecord.fromBytes(image)) {
-                            case Reading.Restored(ConsensusRecord record) -> record;
-                            case Reading.Corrupt(String sentence) ->
-                                    throw StoreRefused.corrupt(
+                            case ReadResult.Restored(ConsensusRecord record) -> record;
+                            case ReadResult.Corrupt(String sentence) ->
+                                    throw StoreException.corrupt(
                                             directory, "the consensus record: " + sentence);
                         });
     }
 
     /** Returns a block that must exist, after checking that its certificate matches it. */
-    CertifiedBlock checked(long height) {
+    CertifiedBlock checkedBlock(long height) {
         CertifiedBlock block =
                 block(height)
                         .orElseThrow(() ->
-                                StoreRefused.corrupt(directory, "block " + height + " is missing"));
+                                StoreException.corrupt(
+                                        directory, "block " + height + " is missing"));
         CommitCertificate certificate = block.certificate();
         if (block.height() != height
                 || certificate.height() != height
                 || !certificate.block().equals(block.block().hash())) {
-            throw StoreRefused.corrupt(
+            throw StoreException.corrupt(
                     directory, "block " + height + " does not match its certificate");
         }
         return block;

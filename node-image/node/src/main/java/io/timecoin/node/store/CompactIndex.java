@@ -9,13 +9,19 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.query.TransactionLocation;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Implements the format 2 index, which maps hash prefixes to locations and reads the rest from the block. */
-record CompactIndex(Path directory, RowReads rows) implements TransactionIndex {
+record CompactIndex(Path directory, RowReader rows) implements TransactionIndex {
     /** Txid bytes in a key. An address has no more, so a collision is no cheaper here than for an address. */
     private static final int TXID_BYTES = 20;
 
@@ -23,22 +29,22 @@ record CompactIndex(Path directory, RowReads rows) implements TransactionIndex {
     private static final int OWNER_BYTES = 16;
 
     /** A row of {@link Column#PLACES}. */
-    private record Entry(TransactionPlace place, Optional<Long> page) {
+    private record Entry(TransactionLocation location, Optional<Long> page) {
         static Entry of(Bytes image) {
-            if (image.length() <= LedgerCodec.PLACE_BYTES) {
-                return new Entry(LedgerCodec.toPlace(image), Optional.empty());
+            if (image.length() <= LedgerCodec.LOCATION_BYTES) {
+                return new Entry(LedgerCodec.toLocation(image), Optional.empty());
             }
             return new Entry(
-                    LedgerCodec.toPlace(image.slice(0, LedgerCodec.PLACE_BYTES)),
+                    LedgerCodec.toLocation(image.slice(0, LedgerCodec.LOCATION_BYTES)),
                     Optional.of(
                             StoreCodec.toHeight(
-                                    image.slice(LedgerCodec.PLACE_BYTES, image.length()))));
+                                    image.slice(LedgerCodec.LOCATION_BYTES, image.length()))));
         }
     }
 
     @Override
-    public Optional<TransactionPlace> place(Hash txid) {
-        return entry(txid).map(Entry::place);
+    public Optional<TransactionLocation> location(Hash txid) {
+        return entry(txid).map(Entry::location);
     }
 
     /** Returns the certificate page of a transaction that is in a block. */
@@ -53,14 +59,14 @@ record CompactIndex(Path directory, RowReads rows) implements TransactionIndex {
     }
 
     @Override
-    public Optional<TransactionPlace> spender(OutPoint outpoint) {
+    public Optional<TransactionLocation> spender(OutPoint outpoint) {
         return rows.get(Column.SPENDERS, key(outpoint))
                 .map(image ->
                         StoreCodec.decode(
                                 directory,
                                 () -> "spender of " + outpoint,
                                 image,
-                                LedgerCodec::toPlace));
+                                LedgerCodec::toLocation));
     }
 
     @Override
@@ -74,44 +80,46 @@ record CompactIndex(Path directory, RowReads rows) implements TransactionIndex {
     }
 
     @Override
-    public void put(RowWrites writes, Block block, int index, Optional<Long> page) {
+    public void put(RowWriter writes, Block block, int index, Optional<Long> page) {
         Transaction transaction = block.transactions().get(index);
-        TransactionPlace place = new TransactionPlace(block.height(), index);
-        putPlace(writes, transaction.txid(), place, page);
+        TransactionLocation location = new TransactionLocation(block.height(), index);
+        putLocation(writes, transaction.txid(), location, page);
         for (OutPoint outpoint : transaction.spends()) {
-            writes.put(Column.SPENDERS, key(outpoint), LedgerCodec.place(place));
+            writes.put(Column.SPENDERS, key(outpoint), LedgerCodec.location(location));
         }
     }
 
-    void putPlace(RowWrites writes, Hash txid, TransactionPlace place, Optional<Long> page) {
+    void putLocation(
+            RowWriter writes, Hash txid, TransactionLocation location, Optional<Long> page) {
         writes.put(
                 Column.PLACES,
                 key(txid),
-                LedgerCodec.place(place).concat(page.map(StoreCodec::key).orElse(Bytes.EMPTY)));
+                LedgerCodec.location(location)
+                        .concat(page.map(StoreCodec::key).orElse(Bytes.EMPTY)));
     }
 
     @Override
     public void putHistory(
-            RowWrites writes, Bytes script, TransactionPlace place, Supplier<Hash> txid) {
-        writes.put(Column.OWNER_HISTORY, historyKey(script, place), Bytes.EMPTY);
+            RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid) {
+        writes.put(Column.OWNER_HISTORY, historyKey(script, location), Bytes.EMPTY);
     }
 
     /** Deletes the rows that {@link #putWithHistory} added, except the location. */
-    void deleteEffects(RowWrites writes, Block block, int index, Map<OutPoint, Utxo> spent) {
+    void deleteEffects(RowWriter writes, Block block, int index, Map<OutPoint, Utxo> spent) {
         Transaction transaction = block.transactions().get(index);
-        TransactionPlace place = new TransactionPlace(block.height(), index);
+        TransactionLocation location = new TransactionLocation(block.height(), index);
         transaction.spends().forEach(outpoint -> writes.delete(Column.SPENDERS, key(outpoint)));
         for (Bytes script : TransactionIndex.scripts(transaction, spent)) {
-            writes.delete(Column.OWNER_HISTORY, historyKey(script, place));
+            writes.delete(Column.OWNER_HISTORY, historyKey(script, location));
         }
     }
 
-    void deletePlace(RowWrites writes, Hash txid) {
+    void deleteLocation(RowWriter writes, Hash txid) {
         writes.delete(Column.PLACES, key(txid));
     }
 
-    private Bytes historyKey(Bytes script, TransactionPlace place) {
-        return historyPrefix(script).concat(LedgerCodec.place(place));
+    private Bytes historyKey(Bytes script, TransactionLocation location) {
+        return historyPrefix(script).concat(LedgerCodec.location(location));
     }
 
     private static Bytes key(Hash txid) {

@@ -7,26 +7,35 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.query.TransactionLocation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Implements the format 1 index, which release 1.0.0 reads, with full IDs. {@link IndexMigration} empties it. */
-record Format1Index(Path directory, RowReads rows) implements TransactionIndex {
+record Format1Index(Path directory, RowReader rows) implements TransactionIndex {
     static final List<Column> COLUMNS = List.of(Column.TRANSACTIONS, Column.SPENT, Column.HISTORY);
 
     @Override
-    public Optional<TransactionPlace> place(Hash txid) {
+    public Optional<TransactionLocation> location(Hash txid) {
         return rows.get(Column.TRANSACTIONS, txid.bytes())
                 .map(image ->
                         StoreCodec.decode(
-                                directory, () -> "place of " + txid, image, LedgerCodec::toPlace));
+                                directory,
+                                () -> "place of " + txid,
+                                image,
+                                LedgerCodec::toLocation));
     }
 
     @Override
-    public Optional<TransactionPlace> spender(OutPoint outpoint) {
-        return spent(outpoint).flatMap(spent -> place(spent.txid()));
+    public Optional<TransactionLocation> spender(OutPoint outpoint) {
+        return spent(outpoint).flatMap(spent -> location(spent.txid()));
     }
 
     Optional<UtxoState.Confirmed> spent(OutPoint outpoint) {
@@ -50,12 +59,12 @@ record Format1Index(Path directory, RowReads rows) implements TransactionIndex {
     }
 
     @Override
-    public void put(RowWrites writes, Block block, int index, Optional<Long> page) {
+    public void put(RowWriter writes, Block block, int index, Optional<Long> page) {
         Transaction transaction = block.transactions().get(index);
         writes.put(
                 Column.TRANSACTIONS,
                 transaction.txid().bytes(),
-                LedgerCodec.place(new TransactionPlace(block.height(), index)));
+                LedgerCodec.location(new TransactionLocation(block.height(), index)));
         Bytes spent =
                 LedgerCodec.spent(
                         new UtxoState.Confirmed(
@@ -67,10 +76,10 @@ record Format1Index(Path directory, RowReads rows) implements TransactionIndex {
 
     @Override
     public void putHistory(
-            RowWrites writes, Bytes script, TransactionPlace place, Supplier<Hash> txid) {
+            RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid) {
         writes.put(
                 Column.HISTORY,
-                historyPrefix(script).concat(LedgerCodec.place(place)),
+                historyPrefix(script).concat(LedgerCodec.location(location)),
                 txid.get().bytes());
     }
 }

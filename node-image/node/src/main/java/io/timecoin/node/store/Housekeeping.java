@@ -18,7 +18,7 @@ public final class Housekeeping implements AutoCloseable {
     public static final long MIN_KEPT = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger("store");
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final int PAUSE_PER_STEP = 2;
 
     /** Lets the payments that were waiting for the block go first. */
@@ -80,7 +80,7 @@ public final class Housekeeping implements AutoCloseable {
             failure = Optional.empty();
             return worked
                     ? Duration.ofNanos(PAUSE_PER_STEP * (System.nanoTime() - start))
-                    : LOOK_EVERY;
+                    : POLL_INTERVAL;
         } catch (RuntimeException e) {
             if (failure.isEmpty()) {
                 LOG.error("pruning or migration has failed and is retried: {}", e.getMessage(), e);

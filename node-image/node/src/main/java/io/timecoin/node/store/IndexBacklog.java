@@ -9,6 +9,11 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.error.StoreException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +30,7 @@ import java.util.function.Supplier;
  */
 final class IndexBacklog {
     /** Minimum transaction count at which a block's index is worth a separate synced write. */
-    static final int LEAST_TRANSACTIONS = 16;
+    static final int MIN_TRANSACTIONS = 16;
 
     /** Key of the certificate pages of the head's transactions; present until the head is indexed. */
     static final Bytes KEY = Bytes.utf8("unindexed");
@@ -33,7 +38,7 @@ final class IndexBacklog {
     /** The data needed to index a block. */
     record Entry(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
         boolean isLarge() {
-            return block.transactions().size() >= LEAST_TRANSACTIONS;
+            return block.transactions().size() >= MIN_TRANSACTIONS;
         }
 
         /** The value of {@link #KEY}. */
@@ -78,7 +83,7 @@ final class IndexBacklog {
                                             block,
                                             outpoint -> Optional.ofNullable(spent.get(outpoint)))
                                     .orElseThrow(() ->
-                                            StoreRefused.corrupt(
+                                            StoreException.corrupt(
                                                     directory,
                                                     "the undo data of block "
                                                             + head
@@ -107,7 +112,7 @@ final class IndexBacklog {
     /** Runs a write that may leave its last block unindexed. */
     void commit(Supplier<Optional<Entry>> write) {
         exclusively(() -> {
-            writeWaiting();
+            writePending();
             isBehind = true;
             commits.incrementAndGet();
             waiting = write.get();
@@ -122,18 +127,18 @@ final class IndexBacklog {
     void catchUp() {
         // A commit may read the index, which it has already brought up to date.
         if (isBehind && !Thread.holdsLock(this)) {
-            exclusively(this::writeWaiting);
+            exclusively(this::writePending);
         }
     }
 
-    /** Like {@link RowReads#asOfNow}, on a snapshot in which the index is complete. */
-    <T> T whenIndexed(RowReads rows, Function<RowReads, T> question) {
+    /** Like {@link RowReader#withSnapshot}, on a snapshot in which the index is complete. */
+    <T> T whenIndexed(RowReader rows, Function<RowReader, T> question) {
         Optional<T> answer = Optional.empty();
         while (answer.isEmpty()) {
             long before = commits.get();
             catchUp();
             answer =
-                    rows.asOfNow(now ->
+                    rows.withSnapshot(now ->
                             commits.get() == before
                                     ? Optional.of(question.apply(now))
                                     : Optional.empty());
@@ -141,7 +146,7 @@ final class IndexBacklog {
         return answer.get();
     }
 
-    private void writeWaiting() {
+    private void writePending() {
         waiting.ifPresent(this::write);
         waiting = Optional.empty();
         isBehind = false;
@@ -149,7 +154,7 @@ final class IndexBacklog {
 
     private void write(Entry entry) {
         database.write(writes -> {
-            new CommitWrites(new CompactIndex(directory, database.rows()), writes)
+            new CommitWriter(new CompactIndex(directory, database.rows()), writes)
                     .putIndex(entry.block(), entry.changes(), entry.pages());
             writes.delete(Column.META, KEY);
         });

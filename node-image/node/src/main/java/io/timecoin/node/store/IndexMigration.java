@@ -7,6 +7,16 @@ import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.codec.CertificatePage;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.query.TransactionLocation;
+import io.timecoin.node.store.table.CertificatePageTable;
+import io.timecoin.node.store.table.RowNumbers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +29,7 @@ import java.util.stream.Stream;
  * atomic write that includes its progress, so a crash loses nothing. Meanwhile, readers check both formats.
  *
  * <p>It first reindexes the format 1 blocks and moves their certificates into pages. For pruned blocks, it then copies
- * only the rows that {@link Pruning} keeps. Finally it deletes the old index.
+ * only the rows that {@link Pruner} keeps. Finally it deletes the old index.
  */
 final class IndexMigration {
     /** Key of the last height written in format 1; present until the migration ends. */
@@ -41,16 +51,16 @@ final class IndexMigration {
      * The migration to format 2, which only records the work to do. It waits for rule set 3, which 1.0.0 cannot follow,
      * so it does not shorten the rollback window. Stores that no operator finalizes also migrate.
      */
-    static final Formats.Migration BEGIN =
-            new Formats.Migration() {
+    static final StorageFormats.Migration BEGIN =
+            new StorageFormats.Migration() {
                 @Override
-                public boolean isDue(Formats.Occasion occasion) {
-                    return occasion instanceof Formats.Occasion.BlockStored(int rules)
+                public boolean isDue(StorageFormats.Trigger trigger) {
+                    return trigger instanceof StorageFormats.Trigger.BlockStored(int rules)
                             && rules >= RuleSet.THIRD.number();
                 }
 
                 @Override
-                public void migrate(Database from, RowWrites writes) {
+                public void migrate(Database from, RowWriter writes) {
                     from.rows()
                             .get(Column.META, ChainStore.HEAD)
                             .map(StoreCodec::toHead)
@@ -61,9 +71,9 @@ final class IndexMigration {
 
     private final Path directory;
     private final Database database;
-    private final RowReads rows;
+    private final RowReader rows;
     private final ChainStore store;
-    private final LedgerStore money;
+    private final LedgerStore ledger;
     private final CompactIndex index;
 
     IndexMigration(Path directory, Database database, ChainStore store) {
@@ -71,22 +81,22 @@ final class IndexMigration {
         this.database = database;
         this.rows = database.rows();
         this.store = store;
-        this.money = store.money();
+        this.ledger = store.ledger();
         this.index = new CompactIndex(directory, rows);
     }
 
-    static boolean isUnderWay(RowReads rows) {
+    static boolean isInProgress(RowReader rows) {
         return rows.get(Column.META, LAST).isPresent();
     }
 
     /** Runs the next step of a migration in progress. */
     void step() {
         long last = StoreCodec.toHeight(rows.get(Column.META, LAST).orElseThrow());
-        TransactionPlace next =
-                kept(
+        TransactionLocation next =
+                skipPruned(
                         rows.get(Column.META, NEXT)
-                                .map(LedgerCodec::toPlace)
-                                .orElse(new TransactionPlace(0, 0)));
+                                .map(LedgerCodec::toLocation)
+                                .orElse(new TransactionLocation(0, 0)));
         if (next.height() <= last) {
             database.write(writes -> moveBlocks(writes, next, last));
             return;
@@ -106,19 +116,19 @@ final class IndexMigration {
     }
 
     /** Returns this location, or the next one whose block is not pruned. */
-    private TransactionPlace kept(TransactionPlace place) {
-        return isPruned(place) ? new TransactionPlace(store.lowest(), 0) : place;
+    private TransactionLocation skipPruned(TransactionLocation location) {
+        return isPruned(location) ? new TransactionLocation(store.lowest(), 0) : location;
     }
 
-    private boolean isPruned(TransactionPlace place) {
-        return place.height() > 0 && place.height() < store.lowest();
+    private boolean isPruned(TransactionLocation location) {
+        return location.height() > 0 && location.height() < store.lowest();
     }
 
-    private void moveBlocks(RowWrites writes, TransactionPlace from, long last) {
-        TransactionPlace next = from;
+    private void moveBlocks(RowWriter writes, TransactionLocation from, long last) {
+        TransactionLocation next = from;
         for (int moved = 0; moved < STEP && next.height() <= last; ) {
-            Block block = store.checked(next.height()).block();
-            Map<OutPoint, Utxo> spent = money.spentOutputs(block.height());
+            Block block = store.checkedBlock(next.height()).block();
+            Map<OutPoint, Utxo> spent = ledger.spentOutputs(block.height());
             int size = block.transactions().size();
             int at = next.index();
             while (at < size && moved < STEP) {
@@ -129,19 +139,19 @@ final class IndexMigration {
             }
             next =
                     at < size
-                            ? new TransactionPlace(block.height(), at)
-                            : kept(new TransactionPlace(block.height() + 1, 0));
+                            ? new TransactionLocation(block.height(), at)
+                            : skipPruned(new TransactionLocation(block.height() + 1, 0));
         }
-        writes.put(Column.META, NEXT, LedgerCodec.place(next));
+        writes.put(Column.META, NEXT, LedgerCodec.location(next));
     }
 
     private void movePage(
-            RowWrites writes, Block block, int from, int to, Map<OutPoint, Utxo> spent) {
+            RowWriter writes, Block block, int from, int to, Map<OutPoint, Utxo> spent) {
         long page = RowNumbers.first(block.height()) + from / CertificatePage.CAPACITY;
         List<FinalityCertificate> certificates = new ArrayList<>();
         for (int at = from; at < to; at++) {
             Hash txid = block.transactions().get(at).txid();
-            Optional<FinalityCertificate> certificate = money.wholeCertificate(txid);
+            Optional<FinalityCertificate> certificate = ledger.standaloneCertificate(txid);
             certificate.ifPresent(whole -> {
                 certificates.add(whole);
                 writes.delete(Column.FINALITY, txid.bytes());
@@ -149,28 +159,31 @@ final class IndexMigration {
             index.putWithHistory(writes, block, at, spent, certificate.map(_ -> page));
         }
         if (!certificates.isEmpty()) {
-            CertificatePages.put(writes, page, certificates);
+            CertificatePageTable.put(writes, page, certificates);
         }
     }
 
-    private void movePruned(RowWrites writes, List<Database.Row> places) {
+    private void movePruned(RowWriter writes, List<Database.Row> places) {
         for (Database.Row row : places) {
             Hash txid = new Hash(row.key());
-            TransactionPlace place =
+            TransactionLocation location =
                     StoreCodec.decode(
-                            directory, () -> "place of " + txid, row.value(), LedgerCodec::toPlace);
-            if (isPruned(place)) {
+                            directory,
+                            () -> "place of " + txid,
+                            row.value(),
+                            LedgerCodec::toLocation);
+            if (isPruned(location)) {
                 writes.delete(Column.FINALITY, row.key());
-                if (money.hasUnspent(txid)) {
-                    index.putPlace(writes, txid, place, Optional.empty());
+                if (ledger.hasUnspent(txid)) {
+                    index.putLocation(writes, txid, location, Optional.empty());
                 }
             }
         }
         writes.put(Column.META, NEXT_PRUNED, LedgerCodec.after(places.getLast().key()));
     }
 
-    private void finish(RowWrites writes) {
-        Pruning.deleteDecided(writes, money);
+    private void finish(RowWriter writes) {
+        Pruner.deleteDecided(writes, ledger);
         Format1Index.COLUMNS.forEach(column -> writes.deleteRange(column, Bytes.EMPTY, END));
         writes.deleteRange(Column.UNDO, StoreCodec.key(0), StoreCodec.key(store.lowest()));
         List.of(LAST, NEXT, NEXT_PRUNED).forEach(key -> writes.delete(Column.META, key));

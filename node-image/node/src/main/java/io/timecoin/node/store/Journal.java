@@ -7,6 +7,14 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.OutputLock;
+import io.timecoin.node.store.codec.JournalCodec;
+import io.timecoin.node.store.codec.JournalEntry;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.error.StoreException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the locks, transactions and certificates of recent payments that are not in a block yet. They are in memory,
  * and on disk as one row of {@link JournalEntry entries} per write, which is replayed at startup. Most are soon
- * included in a block and never get their own rows; {@link JournalWrites} evicts the rest.
+ * included in a block and never get their own rows; {@link JournalWriter} evicts the rest.
  *
  * <p>One thread applies entries; any thread may read.
  */
@@ -27,16 +35,17 @@ final class Journal {
     /** Rows per read at startup. */
     private static final int PAGE = 256;
 
-    private final SequencedMap<OutPoint, Held<OutputLock>> locks = new LinkedHashMap<>();
-    private final SequencedMap<Hash, Held<Transaction>> transactions = new LinkedHashMap<>();
-    private final SequencedMap<Hash, Held<FinalityCertificate>> unsealed = new LinkedHashMap<>();
-    private final SequencedMap<Hash, Held<Long>> pages = new LinkedHashMap<>();
+    private final SequencedMap<OutPoint, RowValue<OutputLock>> locks = new LinkedHashMap<>();
+    private final SequencedMap<Hash, RowValue<Transaction>> transactions = new LinkedHashMap<>();
+    private final SequencedMap<Hash, RowValue<FinalityCertificate>> unsealed =
+            new LinkedHashMap<>();
+    private final SequencedMap<Hash, RowValue<Long>> pages = new LinkedHashMap<>();
     private long transactionBytes;
     private long lastRow;
     private long deletedBelow;
 
     /** A value with the row that holds it. Each map has the oldest row first. */
-    private record Held<T>(T value, long row) {}
+    private record RowValue<T>(T value, long row) {}
 
     /** The contents of the oldest rows that no block has decided. */
     record Evicted(
@@ -45,8 +54,8 @@ final class Journal {
             Map<Hash, FinalityCertificate> certificates,
             Map<Hash, Long> pages) {
         /** Returns the locks and transactions as individual rows. */
-        List<StoreFiles.Promise> promises() {
-            List<StoreFiles.Promise> rows = new ArrayList<>();
+        List<StoreFiles.SigningState> signingState() {
+            List<StoreFiles.SigningState> rows = new ArrayList<>();
             locks.forEach((outpoint, lock) ->
                     rows.add(row(Column.LOCKS, Bincode.encode(outpoint), LedgerCodec.lock(lock))));
             transactions.forEach((txid, transaction) ->
@@ -54,15 +63,15 @@ final class Journal {
             return rows;
         }
 
-        private static StoreFiles.Promise row(Column column, Bytes key, Bytes value) {
-            return new StoreFiles.Promise(column, new Database.Row(key, value));
+        private static StoreFiles.SigningState row(Column column, Bytes key, Bytes value) {
+            return new StoreFiles.SigningState(column, new Database.Row(key, value));
         }
     }
 
     private Journal() {}
 
-    /** Replays the journal's rows; throws {@link StoreRefused} if one is damaged. */
-    static Journal read(Path directory, RowReads rows) {
+    /** Replays the journal's rows; throws {@link StoreException} if one is damaged. */
+    static Journal read(Path directory, RowReader rows) {
         Journal journal = new Journal();
         rows.pages(Column.JOURNAL, PAGE)
                 .flatMap(List::stream)
@@ -84,27 +93,28 @@ final class Journal {
         lastRow = row;
         switch (entry) {
             case JournalEntry.Locked(Transaction transaction, long lockedAt) -> {
-                Held<OutputLock> lock =
-                        new Held<>(new OutputLock(transaction.txid(), lockedAt), row);
+                RowValue<OutputLock> lock =
+                        new RowValue<>(new OutputLock(transaction.txid(), lockedAt), row);
                 for (OutPoint outpoint : transaction.spends()) {
                     locks.putLast(outpoint, lock);
                 }
-                if (transactions.putLast(transaction.txid(), new Held<>(transaction, row))
+                if (transactions.putLast(transaction.txid(), new RowValue<>(transaction, row))
                         == null) {
                     transactionBytes += Bincode.size(transaction);
                 }
             }
             case JournalEntry.Contested(OutPoint outpoint, long lockedAt) ->
                     locks.putLast(
-                            outpoint, new Held<>(OutputLock.contested(outpoint, lockedAt), row));
+                            outpoint,
+                            new RowValue<>(OutputLock.contested(outpoint, lockedAt), row));
             case JournalEntry.Certified(List<FinalityCertificate> certificates) -> {
                 for (FinalityCertificate certificate : certificates) {
                     pages.remove(certificate.txid());
-                    unsealed.putLast(certificate.txid(), new Held<>(certificate, row));
+                    unsealed.putLast(certificate.txid(), new RowValue<>(certificate, row));
                 }
             }
             case JournalEntry.Sealed(long page, List<Hash> txids) -> {
-                Held<Long> held = new Held<>(page, row);
+                RowValue<Long> held = new RowValue<>(page, row);
                 for (Hash txid : txids) {
                     unsealed.remove(txid);
                     pages.putLast(txid, held);
@@ -112,16 +122,17 @@ final class Journal {
             }
             case JournalEntry.Decided(List<Hash> txids, List<OutPoint> spent) -> {
                 txids.forEach(pages::remove);
-                txids.forEach(this::forget);
+                txids.forEach(this::removeTransaction);
                 for (OutPoint outpoint : spent) {
-                    valueOf(locks.remove(outpoint)).ifPresent(lock -> forget(lock.txid()));
+                    valueOf(locks.remove(outpoint))
+                            .ifPresent(lock -> removeTransaction(lock.txid()));
                 }
             }
         }
     }
 
-    private void forget(Hash txid) {
-        Held<Transaction> held = transactions.remove(txid);
+    private void removeTransaction(Hash txid) {
+        RowValue<Transaction> held = transactions.remove(txid);
         if (held != null) {
             transactionBytes -= Bincode.size(held.value());
         }
@@ -131,18 +142,18 @@ final class Journal {
     synchronized Evicted evictBelow(long row) {
         Evicted evicted =
                 new Evicted(
-                        takeBelow(locks, row),
-                        takeBelow(transactions, row),
-                        takeBelow(unsealed, row),
-                        takeBelow(pages, row));
+                        removeBelow(locks, row),
+                        removeBelow(transactions, row),
+                        removeBelow(unsealed, row),
+                        removeBelow(pages, row));
         transactionBytes -= evicted.transactions().values().stream().mapToLong(Bincode::size).sum();
         return evicted;
     }
 
-    private static <K, V> Map<K, V> takeBelow(SequencedMap<K, Held<V>> map, long row) {
+    private static <K, V> Map<K, V> removeBelow(SequencedMap<K, RowValue<V>> map, long row) {
         Map<K, V> taken = new LinkedHashMap<>();
         while (oldestRow(map) < row) {
-            Map.Entry<K, Held<V>> oldest = map.pollFirstEntry();
+            Map.Entry<K, RowValue<V>> oldest = map.pollFirstEntry();
             taken.put(oldest.getKey(), oldest.getValue().value());
         }
         return taken;
@@ -155,7 +166,7 @@ final class Journal {
         return Math.min(lastRow + 1, Math.min(ofPayments, ofCertificates));
     }
 
-    private static long oldestRow(SequencedMap<?, ? extends Held<?>> map) {
+    private static long oldestRow(SequencedMap<?, ? extends RowValue<?>> map) {
         return map.isEmpty() ? Long.MAX_VALUE : map.firstEntry().getValue().row();
     }
 
@@ -185,7 +196,7 @@ final class Journal {
 
     /** Returns the transactions, oldest first. */
     synchronized List<Transaction> transactions() {
-        return transactions.values().stream().map(Held::value).toList();
+        return transactions.values().stream().map(RowValue::value).toList();
     }
 
     /** The certificate of a transaction, if it is in no page yet. */
@@ -195,7 +206,7 @@ final class Journal {
 
     /** The oldest certificates that are in no page yet. */
     synchronized List<FinalityCertificate> unsealed(int limit) {
-        return unsealed.values().stream().limit(limit).map(Held::value).toList();
+        return unsealed.values().stream().limit(limit).map(RowValue::value).toList();
     }
 
     synchronized int unsealedCount() {
@@ -207,7 +218,7 @@ final class Journal {
         return valueOf(pages.get(txid));
     }
 
-    private static <T> Optional<T> valueOf(@Nullable Held<T> held) {
+    private static <T> Optional<T> valueOf(@Nullable RowValue<T> held) {
         return held == null ? Optional.empty() : Optional.of(held.value());
     }
 }

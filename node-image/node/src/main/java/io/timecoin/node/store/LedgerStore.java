@@ -17,6 +17,17 @@ import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.query.LedgerIndex;
+import io.timecoin.node.store.query.TransactionLocation;
+import io.timecoin.node.store.query.UtxoSetSummary;
+import io.timecoin.node.store.table.CertificatePageTable;
+import io.timecoin.node.store.table.ReportedPaymentTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -29,7 +40,7 @@ import java.util.stream.Stream;
  * Reads transactions and outputs as of the last write. Thread-safe: when rows move between two locations, it reads the
  * source before the destination.
  *
- * <p>Every method throws {@link StoreRefused} if the store is unusable.
+ * <p>Every method throws {@link StoreException} if the store is unusable.
  */
 public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore {
     /** Key of the number of the latest masternode set for which the other nodes' locks were adopted. */
@@ -42,26 +53,26 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     static final Bytes RECOVERY = Bytes.utf8("recovery");
 
     /** Outputs read at once, a few hundred bytes each. */
-    private static final int OUTPUTS_AT_ONCE = 4_000;
+    private static final int OUTPUTS_PER_PAGE = 4_000;
 
     /** Transactions read at once, up to a megabyte each. */
-    private static final int PENDING_AT_ONCE = 8;
+    private static final int PENDING_PER_PAGE = 8;
 
     private final Path directory;
-    private final RowReads rows;
+    private final RowReader rows;
 
     private final Journal journal;
-    private final CertificatePages certificatePages;
+    private final CertificatePageTable certificatePages;
     private final IndexBacklog backlog;
     private final Format1Index oldIndex;
     private final CompactIndex index;
-    private final ReportedRows reported;
+    private final ReportedPaymentTable reported;
 
     LedgerStore(
             Path directory,
-            RowReads rows,
+            RowReader rows,
             Journal journal,
-            CertificatePages certificatePages,
+            CertificatePageTable certificatePages,
             IndexBacklog backlog) {
         this.backlog = backlog;
         this.directory = directory;
@@ -70,12 +81,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         this.certificatePages = certificatePages;
         this.oldIndex = new Format1Index(directory, rows);
         this.index = new CompactIndex(directory, rows);
-        this.reported = new ReportedRows(directory, rows);
+        this.reported = new ReportedPaymentTable(directory, rows);
     }
 
     @Override
-    public <T> T asOfNow(Function<LedgerIndex, T> question) {
-        return backlog.whenIndexed(rows, now -> question.apply(reading(now)));
+    public <T> T withSnapshot(Function<LedgerIndex, T> question) {
+        return backlog.whenIndexed(rows, now -> question.apply(withReader(now)));
     }
 
     private CompactIndex index() {
@@ -83,7 +94,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return index;
     }
 
-    private LedgerStore reading(RowReads other) {
+    private LedgerStore withReader(RowReader other) {
         return new LedgerStore(directory, other, journal, certificatePages, backlog);
     }
 
@@ -105,7 +116,8 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Computes the accumulator by reading the whole UTXO set. */
     UtxoAccumulator accumulator() {
-        return pages().map(Accumulation::of).reduce(UtxoAccumulator.EMPTY, UtxoAccumulator::plus);
+        return pages().map(ParallelAccumulator::of)
+                .reduce(UtxoAccumulator.EMPTY, UtxoAccumulator::plus);
     }
 
     private Stream<List<Utxo>> pages() {
@@ -116,18 +128,18 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     /** The next page of all unspent outputs, in the order of their binary outpoints. */
-    List<Utxo> outputsFrom(Bytes outpoint) {
-        return rows.scan(Column.UTXOS, Bytes.EMPTY, outpoint, OUTPUTS_AT_ONCE).stream()
+    public List<Utxo> outputsFrom(Bytes outpoint) {
+        return rows.scan(Column.UTXOS, Bytes.EMPTY, outpoint, OUTPUTS_PER_PAGE).stream()
                 .map(this::output)
                 .toList();
     }
 
     @Override
-    public OutputSet outputSet() {
-        return rows.asOfNow(now -> reading(now).countOutputs());
+    public UtxoSetSummary utxoSetSummary() {
+        return rows.withSnapshot(now -> withReader(now).countOutputs());
     }
 
-    private OutputSet countOutputs() {
+    private UtxoSetSummary countOutputs() {
         UtxoStateHash hash = new UtxoStateHash();
         LongSummaryStatistics values = new LongSummaryStatistics();
         pages().flatMap(List::stream)
@@ -137,8 +149,8 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 });
         ChainState head =
                 read(Column.META, ChainStore.HEAD, () -> "the head", StoreCodec::toHead)
-                        .orElseThrow(() -> StoreRefused.corrupt(directory, "there is no head"));
-        return new OutputSet(
+                        .orElseThrow(() -> StoreException.corrupt(directory, "there is no head"));
+        return new UtxoSetSummary(
                 head.height(), head.hash(), values.getCount(), values.getSum(), hash.end());
     }
 
@@ -147,7 +159,8 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 StoreCodec.decode(
                         directory, () -> "output " + row.key(), row.value(), Bincode::decodeUtxo);
         if (!Bincode.encode(output.outpoint()).equals(row.key())) {
-            throw StoreRefused.corrupt(directory, "output " + row.key() + " is stored under the wrong key");
+            throw StoreException.corrupt(
+                    directory, "output " + row.key() + " is stored under the wrong key");
         }
         return output;
     }
@@ -172,19 +185,19 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     @Override
-    public Optional<TransactionPlace> place(Hash txid) {
-        return oldIndex.place(txid).or(() -> index().place(txid));
+    public Optional<TransactionLocation> location(Hash txid) {
+        return oldIndex.location(txid).or(() -> index().location(txid));
     }
 
     @Override
-    public List<TransactionPlace> history(
-            Bytes script, Optional<TransactionPlace> before, int limit) {
+    public List<TransactionLocation> history(
+            Bytes script, Optional<TransactionLocation> before, int limit) {
         return historyOf(script).before(before, limit);
     }
 
     @Override
-    public List<TransactionPlace> historyAfter(
-            Bytes script, Optional<TransactionPlace> after, int limit) {
+    public List<TransactionLocation> historyAfter(
+            Bytes script, Optional<TransactionLocation> after, int limit) {
         return historyOf(script).after(after, limit);
     }
 
@@ -202,7 +215,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 .orElse(1L);
     }
 
-    Optional<TransactionPlace> spender(OutPoint outpoint) {
+    Optional<TransactionLocation> spender(OutPoint outpoint) {
         return oldIndex.spender(outpoint).or(() -> index().spender(outpoint));
     }
 
@@ -216,11 +229,11 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                 .or(() -> index().spender(outpoint).flatMap(this::confirmedAt));
     }
 
-    private Optional<UtxoState.Confirmed> confirmedAt(TransactionPlace place) {
-        return block(place.height())
+    private Optional<UtxoState.Confirmed> confirmedAt(TransactionLocation location) {
+        return block(location.height())
                 .map(block ->
                         new UtxoState.Confirmed(
-                                block.transactions().get(place.index()).txid(),
+                                block.transactions().get(location.index()).txid(),
                                 block.height(),
                                 block.header().timestamp()));
     }
@@ -246,7 +259,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     @Override
     public Optional<OutputLock> lock(OutPoint outpoint) {
         Optional<OutputLock> recent = journal.lock(outpoint);
-        return recent.isPresent() || rows.isSurelyEmpty(Column.LOCKS)
+        return recent.isPresent() || rows.isKnownEmpty(Column.LOCKS)
                 ? recent
                 : read(
                         Column.LOCKS,
@@ -267,13 +280,13 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         if (found.isEmpty()) {
             found = journal.page(txid).flatMap(page -> certificatePages.find(page, txid));
         }
-        return found.isPresent() || rows.isSurelyEmpty(Column.FINALITY)
+        return found.isPresent() || rows.isKnownEmpty(Column.FINALITY)
                 ? found
-                : wholeCertificate(txid);
+                : standaloneCertificate(txid);
     }
 
     /** Returns a certificate that is stored in its own row. */
-    Optional<FinalityCertificate> wholeCertificate(Hash txid) {
+    Optional<FinalityCertificate> standaloneCertificate(Hash txid) {
         return read(
                 Column.FINALITY,
                 txid.bytes(),
@@ -305,7 +318,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Returns the pending transactions that were evicted from the journal to their own rows. */
     Stream<Transaction> evicted() {
-        return rows.pages(Column.PENDING, PENDING_AT_ONCE)
+        return rows.pages(Column.PENDING, PENDING_PER_PAGE)
                 .flatMap(List::stream)
                 .map(row ->
                         StoreCodec.decode(
@@ -328,7 +341,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public boolean isInBlock(Hash txid) {
-        return place(txid).isPresent();
+        return location(txid).isPresent();
     }
 
     @Override

@@ -3,6 +3,11 @@ package io.timecoin.node.store;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -18,16 +23,16 @@ import java.util.stream.Stream;
  * Manages the {@code chain} database in a data directory. It is created by an atomic rename, so a data directory
  * without it is new, and one with a damaged database is never mistaken for new.
  */
-final class StoreFiles {
+public final class StoreFiles {
     private static final String DATABASE = "chain";
-    private static final String UNFINISHED = "chain.new";
+    private static final String STAGING = "chain.new";
     private static final String ASIDE = "chain.old-";
 
     /**
      * Attempts to open a running node's database before giving up. A syncing node changes its files about ten times a
      * second, and an attempt takes tens of milliseconds.
      */
-    private static final int OPENING_ATTEMPTS = 20;
+    private static final int OPEN_ATTEMPTS = 20;
 
     /** Stores up to this size are checksummed at startup, in about 50 ms; {@code time-node verify} checks any. */
     private static final long VERIFIED_AT_START = 32L << 20;
@@ -37,12 +42,12 @@ final class StoreFiles {
     private static final Bytes PUBLIC_KEY = Bytes.utf8("public-key");
 
     /** The key of the consensus record in {@link Column#CONSENSUS}. */
-    static final Bytes RECORD = Bytes.utf8("record");
+    public static final Bytes RECORD = Bytes.utf8("record");
 
     private StoreFiles() {}
 
     /** Opens or creates the database. The caller must hold the directory lock. */
-    static Database openOrCreate(Path directory, StoreIdentity identity, Formats formats) {
+    static Database openOrCreate(Path directory, StoreIdentity identity, StorageFormats formats) {
         Path place = directory.resolve(DATABASE);
         if (!Files.exists(place)) {
             create(directory, identity, formats);
@@ -55,82 +60,82 @@ final class StoreFiles {
                 database.verifyChecksums();
             }
             return database;
-        } catch (StoreRefused e) {
+        } catch (StoreException e) {
             database.close();
             throw e;
         }
     }
 
     /** A row of the key's signing state: its consensus record, locks and approved transactions. */
-    record Promise(Column column, Database.Row row) {}
+    public record SigningState(Column column, Database.Row row) {}
 
     /**
      * Opens a read-only, point-in-time view of the database. The node may be running.
      *
-     * @throws StoreRefused if it is missing or damaged, or the node writes so fast that every attempt fails
+     * @throws StoreException if it is missing or damaged, or the node writes so fast that every attempt fails
      */
-    static Database openToRead(Path directory) {
+    public static Database openForReading(Path directory) {
         Path place = directory.resolve(DATABASE);
         if (!Files.exists(place)) {
-            throw StoreRefused.noStore(directory);
+            throw StoreException.noStore(directory);
         }
-        Optional<StoreRefused> refusal = Optional.empty();
-        for (int attempt = 0; attempt < OPENING_ATTEMPTS; attempt++) {
+        Optional<StoreException> refusal = Optional.empty();
+        for (int attempt = 0; attempt < OPEN_ATTEMPTS; attempt++) {
             try {
-                Optional<Database> opened = Database.openToRead(place);
+                Optional<Database> opened = Database.openForReading(place);
                 if (opened.isPresent()) {
                     return opened.get();
                 }
                 refusal = Optional.empty();
-            } catch (StoreRefused e) {
+            } catch (StoreException e) {
                 // A file that the node has just replaced looks like a missing one.
-                if (e.reason() != StoreRefused.Reason.CORRUPT) {
+                if (e.reason() != StoreException.Reason.CORRUPT) {
                     throw e;
                 }
                 refusal = Optional.of(e);
             }
         }
-        throw refusal.orElseGet(() -> StoreRefused.busy(directory));
+        throw refusal.orElseGet(() -> StoreException.busy(directory));
     }
 
     /**
      * Reads the signing state from a database that may be damaged elsewhere.
      *
      * @param forget treat an unreadable signing state as empty
-     * @throws StoreRefused if the signing state is unreadable, or there is no database
+     * @throws StoreException if the signing state is unreadable, or there is no database
      */
-    static List<Promise> promisesOf(Path directory, boolean forget) {
+    public static List<SigningState> readSigningState(Path directory, boolean forget) {
         Path place = directory.resolve(DATABASE);
         if (!Files.exists(place)) {
-            throw StoreRefused.noStore(directory);
+            throw StoreException.noStore(directory);
         }
         try (Database database = Database.open(place)) {
-            return promises(directory, database);
-        } catch (StoreRefused e) {
-            if (forget && e.reason() == StoreRefused.Reason.CORRUPT) {
+            return signingState(directory, database);
+        } catch (StoreException e) {
+            if (forget && e.reason() == StoreException.Reason.CORRUPT) {
                 return List.of();
             }
-            throw e.reason() == StoreRefused.Reason.CORRUPT
-                    ? StoreRefused.votesUnreadable(directory, e)
+            throw e.reason() == StoreException.Reason.CORRUPT
+                    ? StoreException.votesUnreadable(directory, e)
                     : e;
         }
     }
 
-    private static List<Promise> promises(Path directory, Database database) {
-        List<Promise> promises = new ArrayList<>();
-        for (Column column : Column.promises()) {
+    private static List<SigningState> signingState(Path directory, Database database) {
+        List<SigningState> promises = new ArrayList<>();
+        for (Column column : Column.signingStateColumns()) {
             database.rows()
                     .scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE)
-                    .forEach(row -> promises.add(new Promise(column, row)));
+                    .forEach(row -> promises.add(new SigningState(column, row)));
         }
         // The journal's rows come last, because they are newer.
         promises.addAll(
-                Journal.read(directory, database.rows()).evictBelow(Long.MAX_VALUE).promises());
+                Journal.read(directory, database.rows()).evictBelow(Long.MAX_VALUE).signingState());
         return promises;
     }
 
     /** Renames the database to an unused name in the same directory. */
-    static Path setAside(Path directory) {
+    public static Path setAside(Path directory) {
         int number = 1;
         while (Files.exists(directory.resolve(ASIDE + number))) {
             number++;
@@ -139,7 +144,7 @@ final class StoreFiles {
     }
 
     /** Renames a directory entry atomically and durably. */
-    static Path move(Path directory, String from, String to) {
+    public static Path move(Path directory, String from, String to) {
         try {
             Path moved =
                     Files.move(
@@ -149,63 +154,63 @@ final class StoreFiles {
             sync(directory);
             return moved;
         } catch (IOException e) {
-            throw StoreRefused.ofFileError(directory, e);
+            throw StoreException.ofFileError(directory, e);
         }
     }
 
-    private static void create(Path directory, StoreIdentity identity, Formats formats) {
-        Path unfinished = unfinished(directory);
+    private static void create(Path directory, StoreIdentity identity, StorageFormats formats) {
+        Path unfinished = prepareStaging(directory);
         try (Database database = Database.create(unfinished)) {
-            database.write(writes -> identify(writes, identity, formats.oldest()));
+            database.write(writes -> putIdentity(writes, identity, formats.oldest()));
         }
-        finish(directory);
+        promoteStaging(directory);
     }
 
     /** Writes a new database's format, genesis hash and public key. */
-    static void identify(RowWrites writes, StoreIdentity identity, int format) {
-        writes.put(Column.META, Formats.KEY, StoreCodec.ofFormat(format));
+    public static void putIdentity(RowWriter writes, StoreIdentity identity, int format) {
+        writes.put(Column.META, StorageFormats.KEY, StoreCodec.ofFormat(format));
         writes.put(Column.META, GENESIS_KEY, identity.genesis().hash().bytes());
         writes.put(Column.META, PUBLIC_KEY, identity.key().bytes());
     }
 
-    static Path unfinishedPlace(Path directory) {
-        return directory.resolve(UNFINISHED);
+    public static Path stagingPath(Path directory) {
+        return directory.resolve(STAGING);
     }
 
     /** Returns the staging directory for a new database, after deleting leftovers of an interrupted attempt. */
-    static Path unfinished(Path directory) {
-        Path place = directory.resolve(UNFINISHED);
+    public static Path prepareStaging(Path directory) {
+        Path place = directory.resolve(STAGING);
         try {
             Files.createDirectories(directory);
             deleteTree(place);
             return place;
         } catch (IOException e) {
-            throw StoreRefused.ofFileError(directory, e);
+            throw StoreException.ofFileError(directory, e);
         }
     }
 
     /** Deletes the staging directory. */
-    static void removeUnfinished(Path directory) {
+    public static void removeStaging(Path directory) {
         try {
-            deleteTree(directory.resolve(UNFINISHED));
+            deleteTree(directory.resolve(STAGING));
         } catch (IOException e) {
-            throw StoreRefused.ofFileError(directory, e);
+            throw StoreException.ofFileError(directory, e);
         }
     }
 
     /** Deletes the database; an interruption never leaves a partial one. */
-    static void discard(Path directory) {
-        removeUnfinished(directory);
-        move(directory, DATABASE, UNFINISHED);
-        removeUnfinished(directory);
+    public static void discard(Path directory) {
+        removeStaging(directory);
+        move(directory, DATABASE, STAGING);
+        removeStaging(directory);
     }
 
     /** Renames the staged database into place. The directory must not have a database yet. */
-    static void finish(Path directory) {
-        move(directory, UNFINISHED, DATABASE);
+    public static void promoteStaging(Path directory) {
+        move(directory, STAGING, DATABASE);
     }
 
-    static boolean exists(Path directory) {
+    public static boolean exists(Path directory) {
         return Files.exists(directory.resolve(DATABASE));
     }
 
@@ -219,35 +224,38 @@ final class StoreFiles {
     }
 
     /** Assigns a copied database to another key, with that key's signing state. */
-    static void handOver(Database database, PublicKey key, List<Promise> promises) {
+    public static void assignKey(Database database, PublicKey key, List<SigningState> promises) {
         database.write(writes -> {
             writes.put(Column.META, PUBLIC_KEY, key.bytes());
-            keep(writes, promises);
+            putSigningState(writes, promises);
         });
     }
 
     /** Writes a key's signing state. */
-    static void keep(RowWrites writes, List<Promise> promises) {
-        promises.forEach(promise ->
-                writes.put(promise.column(), promise.row().key(), promise.row().value()));
+    public static void putSigningState(RowWriter writes, List<SigningState> promises) {
+        promises.forEach(signingState ->
+                writes.put(
+                        signingState.column(),
+                        signingState.row().key(),
+                        signingState.row().value()));
     }
 
     private static void checkIdentity(Path directory, Database database, StoreIdentity identity) {
         checkGenesis(directory, database, identity.genesis().hash());
         Bytes key = meta(directory, database, PUBLIC_KEY, identity.key().bytes().length());
         if (!key.equals(identity.key().bytes())) {
-            throw StoreRefused.wrongKey(directory, key.toHex(), identity.key().toHex());
+            throw StoreException.wrongKey(directory, key.toHex(), identity.key().toHex());
         }
     }
 
-    static void checkGenesis(Path directory, Database database, Hash wanted) {
+    public static void checkGenesis(Path directory, Database database, Hash wanted) {
         Hash found = genesis(directory, database);
         if (!found.equals(wanted)) {
-            throw StoreRefused.foreignGenesis(directory, found.toHex(), wanted.toHex());
+            throw StoreException.foreignGenesis(directory, found.toHex(), wanted.toHex());
         }
     }
 
-    static Hash genesis(Path directory, Database database) {
+    public static Hash genesis(Path directory, Database database) {
         return new Hash(meta(directory, database, GENESIS_KEY, Hash.LENGTH));
     }
 
@@ -259,7 +267,8 @@ final class StoreFiles {
         Optional<Bytes> value = database.rows().get(Column.META, key);
         return value.filter(bytes -> bytes.length() == length)
                 .orElseThrow(() ->
-                        StoreRefused.corrupt(directory, "it does not record its " + key.toUtf8()));
+                        StoreException.corrupt(
+                                directory, "it does not record its " + key.toUtf8()));
     }
 
     /** Syncs a directory, which makes changes to its entries durable. */
@@ -269,7 +278,7 @@ final class StoreFiles {
         }
     }
 
-    static void deleteTree(Path tree) throws IOException {
+    public static void deleteTree(Path tree) throws IOException {
         if (!Files.exists(tree)) {
             return;
         }

@@ -4,6 +4,7 @@ import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.store.db.Database;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
@@ -33,12 +34,12 @@ public record StoreSummary(
 
     /** Reads a data directory or a backup, even while a node uses it. */
     public static StoreSummary read(Path directory) {
-        try (Database database = StoreFiles.openToRead(directory)) {
-            ChainStore store = ChainStore.in(directory, database);
+        try (Database database = StoreFiles.openForReading(directory)) {
+            ChainStore store = ChainStore.wrap(directory, database);
             StoredState state = store.load();
             return new StoreSummary(
-                    Formats.of(directory, database),
-                    Formats.KNOWN.newest(),
+                    StorageFormats.of(directory, database),
+                    StorageFormats.KNOWN.newest(),
                     store.finalVersion(),
                     StoreFiles.genesis(directory, database),
                     StoreFiles.key(directory, database),

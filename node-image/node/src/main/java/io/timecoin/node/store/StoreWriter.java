@@ -1,6 +1,9 @@
 package io.timecoin.node.store;
 
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.table.CertificatePageTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +14,9 @@ import java.util.OptionalLong;
 final class StoreWriter {
     private final Path directory;
     private final Database database;
-    private final Formats formats;
+    private final StorageFormats formats;
     private final Journal journal;
-    private final CertificatePages pages;
+    private final CertificatePageTable pages;
     private final IndexBacklog backlog;
 
     /** Caches the stored format if this process is the writer, since every write needs it. */
@@ -25,9 +28,9 @@ final class StoreWriter {
     StoreWriter(
             Path directory,
             Database database,
-            Formats formats,
+            StorageFormats formats,
             Journal journal,
-            CertificatePages pages,
+            CertificatePageTable pages,
             IndexBacklog backlog) {
         this.directory = directory;
         this.database = database;
@@ -38,43 +41,45 @@ final class StoreWriter {
     }
 
     /** Caches the format. No other process may change the store from this point. */
-    void takeOver() {
-        format = OptionalInt.of(Formats.of(directory, database));
+    void cacheFormat() {
+        format = OptionalInt.of(StorageFormats.of(directory, database));
     }
 
     int format() {
-        return format.orElseGet(() -> Formats.of(directory, database));
+        return format.orElseGet(() -> StorageFormats.of(directory, database));
     }
 
     /** Runs the format migrations that are due. Any thread may call it. */
-    void moveOn(Formats.Occasion occasion) {
+    void migrateIfDue(StorageFormats.Trigger trigger) {
         if (format() < formats.newest()) {
-            formats.moveOn(directory, database, occasion);
-            format = OptionalInt.of(Formats.of(directory, database));
+            formats.migrateIfDue(directory, database, trigger);
+            format = OptionalInt.of(StorageFormats.of(directory, database));
         }
     }
 
     /** Writes a batch as one atomic, synced write. */
     void write(ChainStore store, List<Write> batch) {
-        Optional<Write.Commit> last = BatchWrites.last(batch, Write.Commit.class);
+        Optional<Write.Commit> last = BatchWriter.last(batch, Write.Commit.class);
         if (last.isEmpty()) {
             var _ = writeRows(store, batch);
             return;
         }
         backlog.commit(() -> writeRows(store, batch));
         awaited = OptionalLong.empty();
-        moveOn(new Formats.Occasion.BlockStored(last.get().block().block().header().version()));
+        migrateIfDue(
+                new StorageFormats.Trigger.BlockStored(
+                        last.get().block().block().header().version()));
     }
 
     private Optional<IndexBacklog.Entry> writeRows(ChainStore store, List<Write> batch) {
         return database.writeAndReturn(
-                writes -> new BatchWrites(directory, database, writes, store, format()).put(batch));
+                writes -> new BatchWriter(directory, database, writes, store, format()).put(batch));
     }
 
-    JournalWrites journalWrites(ChainStore store, RowWrites writes) {
+    JournalWriter journalWrites(ChainStore store, RowWriter writes) {
         if (awaited.isEmpty()) {
             awaited = OptionalLong.of(store.indexedHeight().orElseGet(store::height) + 1);
         }
-        return new JournalWrites(journal, pages, database.rows(), writes, awaited.getAsLong());
+        return new JournalWriter(journal, pages, database.rows(), writes, awaited.getAsLong());
     }
 }

@@ -6,6 +6,10 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.query.TransactionLocation;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,16 +20,16 @@ import java.util.function.Supplier;
 /** Indexes each transaction's location, spent outputs and involved owners. It is derived from the blocks. */
 sealed interface TransactionIndex permits CompactIndex, Format1Index {
     /** Returns the index that a store of this format writes. */
-    static TransactionIndex of(int format, Path directory, RowReads rows) {
-        return Formats.hasJournal(format)
+    static TransactionIndex of(int format, Path directory, RowReader rows) {
+        return StorageFormats.hasJournal(format)
                 ? new CompactIndex(directory, rows)
                 : new Format1Index(directory, rows);
     }
 
-    Optional<TransactionPlace> place(Hash txid);
+    Optional<TransactionLocation> location(Hash txid);
 
     /** Returns the location of the transaction that spends an output. */
-    Optional<TransactionPlace> spender(OutPoint outpoint);
+    Optional<TransactionLocation> spender(OutPoint outpoint);
 
     /** Returns the column whose keys are an owner's {@link #historyPrefix} followed by a location. */
     Column historyColumn();
@@ -37,23 +41,24 @@ sealed interface TransactionIndex permits CompactIndex, Format1Index {
      *
      * @param page the page that holds its certificate
      */
-    void put(RowWrites writes, Block block, int index, Optional<Long> page);
+    void put(RowWriter writes, Block block, int index, Optional<Long> page);
 
     /** Adds a transaction to the history of the owner of a script. */
-    void putHistory(RowWrites writes, Bytes script, TransactionPlace place, Supplier<Hash> txid);
+    void putHistory(
+            RowWriter writes, Bytes script, TransactionLocation location, Supplier<Hash> txid);
 
     /** Adds a transaction and its history rows, as far as the outputs that it spends are known. */
     default void putWithHistory(
-            RowWrites writes,
+            RowWriter writes,
             Block block,
             int index,
             Map<OutPoint, Utxo> spent,
             Optional<Long> page) {
         put(writes, block, index, page);
         Transaction transaction = block.transactions().get(index);
-        TransactionPlace place = new TransactionPlace(block.height(), index);
+        TransactionLocation location = new TransactionLocation(block.height(), index);
         for (Bytes script : scripts(transaction, spent)) {
-            putHistory(writes, script, place, transaction::txid);
+            putHistory(writes, script, location, transaction::txid);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.timecoin.api.RpcSocket;
+import io.timecoin.node.app.runtime.TestNode;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import java.nio.file.Path;

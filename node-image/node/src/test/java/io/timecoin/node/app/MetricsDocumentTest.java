@@ -2,6 +2,7 @@ package io.timecoin.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.app.runtime.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.api.Amounts;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcSocket;
+import io.timecoin.node.app.runtime.TestNode;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;

@@ -4,6 +4,7 @@ import static io.timecoin.node.app.ReferenceVoice.HANDSHAKE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.timecoin.node.app.runtime.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

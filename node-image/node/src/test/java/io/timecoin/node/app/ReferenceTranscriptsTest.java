@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.node.app.runtime.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

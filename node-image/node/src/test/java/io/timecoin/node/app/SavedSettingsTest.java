@@ -3,6 +3,9 @@ package io.timecoin.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.ConfigReader;
+import io.timecoin.node.app.config.NodeConfig;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -100,16 +103,15 @@ class SavedSettingsTest {
     @Test
     void inACodePageItsLineIsNamed() {
         assertThatThrownBy(() -> read(SETTINGS, StandardCharsets.ISO_8859_1))
-                .isInstanceOf(BadConfiguration.class)
+                .isInstanceOf(ConfigException.class)
                 .hasMessage(file + ": line 1 is not UTF-8 text: save the file as UTF-8");
     }
 
     @Test
     void indentedByTabsItsFirstSuchLineIsNamed() {
         assertThatThrownBy(() -> read(SETTINGS.replace("\n  ", "\n\t"), StandardCharsets.UTF_8))
-                .isInstanceOf(BadConfiguration.class)
-                .hasMessage(
-                        file + ", line 6, column 1: a tab in the indentation: use spaces");
+                .isInstanceOf(ConfigException.class)
+                .hasMessage(file + ", line 6, column 1: a tab in the indentation: use spaces");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.timecoin.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.node.app.config.ConfigReader;
 import io.timecoin.node.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Files;

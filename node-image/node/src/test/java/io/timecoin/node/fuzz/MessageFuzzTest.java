@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.MessageCodec;
-import io.timecoin.node.wire.Parsed;
+import io.timecoin.node.wire.codec.MessageCodec;
+import io.timecoin.node.wire.codec.Parsed;
 import org.junit.jupiter.api.Tag;
 
 @Tag("fuzz")

@@ -6,7 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeException;
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.consensus.ConsensusRecord.Reading;
+import io.timecoin.node.consensus.ConsensusRecord.ReadResult;
 import io.timecoin.node.crypto.Bytes;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -32,9 +32,9 @@ class StoredFuzzTest {
     @FuzzTest(maxDuration = "30m")
     void anyImageIsAConsensusRecordOrIsRefused(byte[] bytes) {
         switch (ConsensusRecord.fromBytes(Bytes.of(bytes))) {
-            case Reading.Restored(ConsensusRecord record) ->
+            case ReadResult.Restored(ConsensusRecord record) ->
                     assertThat(record.toBytes()).isEqualTo(Bytes.of(bytes));
-            case Reading.Corrupt(String sentence) -> assertThat(sentence).isNotBlank();
+            case ReadResult.Corrupt(String sentence) -> assertThat(sentence).isNotBlank();
         }
     }
 

@@ -2,10 +2,10 @@ package io.timecoin.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.core.NodeReport;
+import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.PeerReport;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerReport;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
@@ -84,7 +84,7 @@ class NodeLogTest {
         }
 
         assertThat(peers.lines())
-                .hasSize(FloodGate.LINES)
+                .hasSize(LogRateLimiter.LINES)
                 .first()
                 .isEqualTo("WARN  peers message refused connection=#7 reason=\"bad signature\"");
     }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.node.peers.CloseReason;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
-import io.timecoin.node.peers.PeerInfo;
-import io.timecoin.node.peers.PeerReport;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.wire.LineFault;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +85,7 @@ class PeerLogTest {
         assertThat(log.lines())
                 .singleElement()
                 .asString()
-                .endsWith("detail=" + "x".repeat(Line.MAX_TEXT) + "…");
+                .endsWith("detail=" + "x".repeat(LogLine.MAX_TEXT) + "…");
     }
 
     @Test
@@ -93,15 +93,15 @@ class PeerLogTest {
         for (int i = 0; i < 100; i++) {
             peers.write(refused("garbage"));
         }
-        assertThat(log.lines()).hasSize(FloodGate.LINES);
+        assertThat(log.lines()).hasSize(LogRateLimiter.LINES);
 
         peers.write(new PeerReport.AddressBanned("192.0.2.7", Duration.ofMinutes(5)));
-        assertThat(log.lines()).hasSize(FloodGate.LINES + 1);
+        assertThat(log.lines()).hasSize(LogRateLimiter.LINES + 1);
 
-        now = now.plus(FloodGate.WINDOW);
+        now = now.plus(LogRateLimiter.WINDOW);
         peers.write(refused("garbage"));
         assertThat(log.lines())
-                .hasSize(FloodGate.LINES + 2)
+                .hasSize(LogRateLimiter.LINES + 2)
                 .last()
                 .asString()
                 .endsWith("withheld=90");

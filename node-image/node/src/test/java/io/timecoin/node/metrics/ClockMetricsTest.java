@@ -14,8 +14,8 @@ class ClockMetricsTest {
 
     @Test
     void aChainThatIsAheadCountsDownToZero() {
-        new ClockMetrics(new Meters(registry), () -> now)
-                .show(
+        new ClockMetrics(new MetricFactory(registry), () -> now)
+                .update(
                         StatusCodec.parse(
                                 """
                                 {"clockOffsetMillis":-1500,"chain":{"height":9,"headTime":"2026-11-01T00:10:00Z"}}

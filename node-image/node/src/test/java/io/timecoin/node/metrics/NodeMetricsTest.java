@@ -6,12 +6,12 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.consensus.ConsensusTimeout;
-import io.timecoin.node.core.NodeReport;
+import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityNotice;
-import io.timecoin.node.finality.api.PoolSize;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.PeerReport;
+import io.timecoin.node.finality.api.MempoolSize;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,8 +43,8 @@ class NodeMetricsTest {
 
     @Test
     void missedSlotsAreThoseOfTheChainAndNeverGoBack() {
-        metrics.showMissedSlots(7);
-        metrics.showMissedSlots(6);
+        metrics.setMissedSlots(7);
+        metrics.setMissedSlots(6);
 
         assertMeter("time_node_slots_missed_total 7.0");
     }
@@ -106,7 +106,7 @@ class NodeMetricsTest {
 
     @Test
     void poolShowsWhatIsInNoBlock() {
-        metrics.show(new PoolSize(3, 720));
+        metrics.update(new MempoolSize(3, 720));
 
         assertMeter("time_node_transactions_pending 3.0");
         assertMeter("time_node_transactions_pending_bytes 720.0");

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.address.PeerAddress;
-import io.timecoin.node.peers.CloseReason;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
-import io.timecoin.node.peers.PeerInfo;
-import io.timecoin.node.peers.PeerReport;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.wire.LineFault;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ class PeerMetricsTest {
 
     private final PrometheusMeterRegistry registry =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final PeerMetrics peers = new PeerMetrics(new Meters(registry));
+    private final PeerMetrics peers = new PeerMetrics(new MetricFactory(registry));
 
     @Test
     void connectionsAreCountedByDirectionAsLongAsTheyAreReady() {

@@ -16,9 +16,9 @@ class RuntimeMetricsTest {
     void machineryIsMeasured() {
         RuntimeMetrics runtime = new RuntimeMetrics(registry);
         runtime.watchInbox(() -> 3, () -> Duration.ofMillis(1_500));
-        runtime.stepped(Duration.ofNanos(50_000));
-        runtime.stored(Duration.ofMillis(4));
-        runtime.checked(Duration.ofNanos(150_000));
+        runtime.recordStep(Duration.ofNanos(50_000));
+        runtime.recordWrite(Duration.ofMillis(4));
+        runtime.recordVerification(Duration.ofNanos(150_000));
 
         assertThat(registry.scrape().lines())
                 .contains(
@@ -42,7 +42,7 @@ class RuntimeMetricsTest {
     void everyMeterHasOurPrefixAndHelp() {
         ProcessMetrics.register(registry);
         new RuntimeMetrics(registry).watchInbox(() -> 0, () -> Duration.ZERO);
-        var peers = new PeerMetrics(new Meters(registry));
+        var peers = new PeerMetrics(new MetricFactory(registry));
 
         List<String> types =
                 registry.scrape().lines().filter(line -> line.startsWith("# TYPE ")).toList();

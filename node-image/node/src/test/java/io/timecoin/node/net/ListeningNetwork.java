@@ -2,7 +2,7 @@ package io.timecoin.node.net;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.timecoin.node.wire.MessageCodec;
+import io.timecoin.node.wire.codec.MessageCodec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -2,12 +2,12 @@ package io.timecoin.node.net;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.ConnectionMessage.Ack;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.MessageCodec;
+import io.timecoin.node.wire.codec.MessageCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

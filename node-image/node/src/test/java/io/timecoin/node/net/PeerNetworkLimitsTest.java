@@ -8,16 +8,16 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.net.RecordingListener.Heard.Closed;
 import io.timecoin.node.net.RecordingListener.Heard.Opened;
-import io.timecoin.node.peers.ConnectionId;
+import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.ConsensusMessage.BlockVote;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.Message;
-import io.timecoin.node.wire.MessageCodec;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.node.wire.WireLimits;
+import io.timecoin.node.wire.codec.MessageCodec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -102,7 +102,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
             }
 
             assertThat(heard.next(Closed.class).id()).isEqualTo(first);
-            assertThat(narrow.figures().dropped(DropReason.QUEUE_FULL)).isEqualTo(1);
+            assertThat(narrow.stats().dropped(DropReason.QUEUE_FULL)).isEqualTo(1);
             narrow.send(second, new Ping(1, 2));
             BufferedReader reader =
                     new BufferedReader(new InputStreamReader(other.getInputStream(), UTF_8));
@@ -122,7 +122,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
             Collections.nCopies(80, filler).forEach(message -> network.send(id, message));
             Collections.nCopies(10, vote).forEach(copy -> network.send(id, copy));
             network.send(id, new Ping(1, 2));
-            network.together(queued::countDown);
+            network.batch(queued::countDown);
             queued.await();
 
             assertThat(reader(slow).lines().takeWhile(line -> !line.equals(PING)))
@@ -158,7 +158,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
             throws Exception {
         Message payment = new TransactionBroadcast(new Transaction(1, List.of(), List.of(), 0, 0));
         String flood = (new String(new MessageCodec().encode(payment), UTF_8) + "\n").repeat(200);
-        int lightPeers = OpenConnections.LIGHT_PLACES / PeerNetwork.MAX_UNHANDLED_PAYMENTS;
+        int lightPeers = OpenConnections.SMALL_PAYMENT_PERMITS / PeerNetwork.MAX_UNHANDLED_PAYMENTS;
         List<Socket> peers = new ArrayList<>();
         heard.beBusy();
         try (Socket other = dial()) {
@@ -180,7 +180,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
 
             assertThat(heard.nextMessage()).as("nothing else in between").isEqualTo(new GetPeers());
             heard.workOff();
-            int waited = OpenConnections.LIGHT_PLACES + PeerNetwork.MAX_UNHANDLED;
+            int waited = OpenConnections.SMALL_PAYMENT_PERMITS + PeerNetwork.MAX_UNHANDLED;
             for (int i = waited; i < 200 * peers.size(); i++) {
                 assertThat(heard.nextMessage()).isEqualTo(payment);
             }
@@ -222,7 +222,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
         for (Socket socket : flood.subList(3, 10)) {
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
-        assertThat(narrow.figures().turnedAway()).isEqualTo(7);
+        assertThat(narrow.stats().rejected()).isEqualTo(7);
 
         flood.getFirst().close();
         heard.next(Closed.class);

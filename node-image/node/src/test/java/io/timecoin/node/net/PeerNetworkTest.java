@@ -9,15 +9,15 @@ import io.timecoin.node.net.RecordingListener.Heard.Closed;
 import io.timecoin.node.net.RecordingListener.Heard.NotDialled;
 import io.timecoin.node.net.RecordingListener.Heard.Opened;
 import io.timecoin.node.net.RecordingListener.Heard.Refused;
-import io.timecoin.node.peers.ConnectionId;
-import io.timecoin.node.peers.Direction;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.LineFault;
-import io.timecoin.node.wire.MessageCodec;
 import io.timecoin.node.wire.WireLimits;
+import io.timecoin.node.wire.codec.MessageCodec;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -221,7 +221,7 @@ class PeerNetworkTest extends ListeningNetwork {
     void aShutdownEndsConnectionsCleanlyAndLaterCallsDoNothing() throws Exception {
         try (Socket peer = dial()) {
             ConnectionId id = heard.next(Opened.class).id();
-            network.together(() -> network.send(id, new Ping(1, 2)));
+            network.batch(() -> network.send(id, new Ping(1, 2)));
             Thread stop = Thread.ofVirtual().start(network::shutdown);
 
             BufferedReader reader = reader(peer);

@@ -33,9 +33,9 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.node.simulated.MemoryFinalityStore;
-import io.timecoin.node.store.LedgerIndex;
-import io.timecoin.node.store.OutputSet;
-import io.timecoin.node.store.TransactionPlace;
+import io.timecoin.node.store.query.LedgerIndex;
+import io.timecoin.node.store.query.TransactionLocation;
+import io.timecoin.node.store.query.UtxoSetSummary;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -46,22 +46,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One owner with one output, that of the first coinbase, and a real pool that follows the real rules. */
-final class FakeMoney implements LedgerIndex, FinalityChain {
+public final class FakeMoney implements LedgerIndex, FinalityChain {
     /** The address of the key whose seed is 32 times 01. */
-    static final String OWNER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
+    public static final String OWNER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
 
-    static final Transaction COINBASE = FakeNode.GENESIS.block().transactions().getFirst();
-    static final OutPoint COIN = new OutPoint(COINBASE.txid(), 0);
+    public static final Transaction COINBASE = FakeNode.GENESIS.block().transactions().getFirst();
+    public static final OutPoint COIN = new OutPoint(COINBASE.txid(), 0);
 
-    static final PublicKey JOINING = PublicKey.fromHex("03".repeat(32));
+    public static final PublicKey JOINING = PublicKey.fromHex("03".repeat(32));
 
     private static final Utxo OWNED = owned(COIN, COINBASE.outputs().getFirst().value());
-    private static final TransactionPlace FIRST = new TransactionPlace(0, 0);
+    private static final TransactionLocation FIRST = new TransactionLocation(0, 0);
     private static final Instant NOW = Instant.ofEpochSecond(1_795_168_812);
 
     private final CountDownLatch reading = new CountDownLatch(1);
     private volatile List<Utxo> rewards = List.of();
-    private volatile List<TransactionPlace> history = List.of(FIRST);
+    private volatile List<TransactionLocation> history = List.of(FIRST);
     private volatile Optional<OutputLock> lock = Optional.empty();
     private volatile CountDownLatch finish = new CountDownLatch(0);
     private final Finality finality =
@@ -83,7 +83,7 @@ final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     /** From now on the owner has so many more outputs of one unit each, with no place in a block. */
-    void reward(int outputs) {
+    public void reward(int outputs) {
         rewards =
                 IntStream.range(0, outputs)
                         .mapToObj(i -> owned(new OutPoint(Sha256.hash(Bytes.utf8("" + i)), 0), 1))
@@ -114,15 +114,15 @@ final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     /** From now on the outputs are read until {@link #finishReading}. */
-    void readSlowly() {
+    public void readSlowly() {
         finish = new CountDownLatch(1);
     }
 
-    void awaitReading() throws InterruptedException {
+    public void awaitReading() throws InterruptedException {
         reading.await();
     }
 
-    void finishReading() {
+    public void finishReading() {
         finish.countDown();
     }
 
@@ -146,7 +146,7 @@ final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     @Override
-    public <T> T asOfNow(Function<LedgerIndex, T> question) {
+    public <T> T withSnapshot(Function<LedgerIndex, T> question) {
         return question.apply(this);
     }
 
@@ -162,7 +162,7 @@ final class FakeMoney implements LedgerIndex, FinalityChain {
     }
 
     @Override
-    public OutputSet outputSet() {
+    public UtxoSetSummary utxoSetSummary() {
         reading.countDown();
         try {
             finish.await();
@@ -171,43 +171,44 @@ final class FakeMoney implements LedgerIndex, FinalityChain {
         }
         UtxoStateHash hash = new UtxoStateHash();
         hash.add(OWNED);
-        return new OutputSet(0, FakeNode.GENESIS.block().hash(), 1, OWNED.value(), hash.end());
+        return new UtxoSetSummary(0, FakeNode.GENESIS.block().hash(), 1, OWNED.value(), hash.end());
     }
 
     @Override
-    public Optional<TransactionPlace> place(Hash txid) {
+    public Optional<TransactionLocation> location(Hash txid) {
         return Optional.of(FIRST).filter(_ -> txid.equals(COIN.txid()));
     }
 
     @Override
-    public List<TransactionPlace> history(
-            Bytes script, Optional<TransactionPlace> before, int limit) {
+    public List<TransactionLocation> history(
+            Bytes script, Optional<TransactionLocation> before, int limit) {
         return history.reversed().stream()
                 .filter(_ -> script.equals(OWNED.scriptPubkey()))
                 .filter(entry ->
                         entry.height()
-                                < before.map(TransactionPlace::height).orElse(Long.MAX_VALUE))
+                                < before.map(TransactionLocation::height).orElse(Long.MAX_VALUE))
                 .limit(limit)
                 .toList();
     }
 
     @Override
-    public List<TransactionPlace> historyAfter(
-            Bytes script, Optional<TransactionPlace> after, int limit) {
+    public List<TransactionLocation> historyAfter(
+            Bytes script, Optional<TransactionLocation> after, int limit) {
         return history.stream()
                 .filter(_ -> script.equals(OWNED.scriptPubkey()))
-                .filter(entry -> entry.height() > after.map(TransactionPlace::height).orElse(-1L))
+                .filter(entry ->
+                        entry.height() > after.map(TransactionLocation::height).orElse(-1L))
                 .limit(limit)
                 .toList();
     }
 
     /** From now on the owner's history has a second transaction. */
-    void addHistory() {
-        history = List.of(history.getFirst(), new TransactionPlace(2, 0));
+    public void addHistory() {
+        history = List.of(history.getFirst(), new TransactionLocation(2, 0));
     }
 
     /** From now on the coin is locked for a transaction that has left the mempool. */
-    void lockFor(Hash txid) {
+    public void lockFor(Hash txid) {
         lock = Optional.of(new OutputLock(txid, NOW.getEpochSecond()));
     }
 

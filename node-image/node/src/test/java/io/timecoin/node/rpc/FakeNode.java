@@ -34,7 +34,9 @@ import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.RecoveryAnswer;
 import io.timecoin.node.recovery.RecoveryRequest;
 import io.timecoin.node.recovery.RecoveryState;
-import io.timecoin.node.rpc.NodeQuery.Finalization;
+import io.timecoin.node.rpc.methods.NodeQuery;
+import io.timecoin.node.rpc.methods.NodeQuery.Finalization;
+import io.timecoin.node.rpc.methods.NodeUnavailableException;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import java.time.Duration;
@@ -49,10 +51,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A masternode gold-0 of two, with one peer and the genesis of the original test network as its only block. */
-final class FakeNode implements NodeQuery {
+public final class FakeNode implements NodeQuery {
     volatile Optional<String> housekeepingFailure = Optional.empty();
 
-    static final Member GOLD = member(1, MasternodeTier.GOLD, "gold-0");
+    public static final Member GOLD = member(1, MasternodeTier.GOLD, "gold-0");
     static final Member FREE = member(2, MasternodeTier.FREE, "free-0");
     static final Member GUEST = member(9, MasternodeTier.FREE, "guest-0");
 
@@ -233,7 +235,7 @@ final class FakeNode implements NodeQuery {
     }
 
     /** From now on the node lacks the blocks between the first one and this height. */
-    void prune(long below) {
+    public void prune(long below) {
         lowestBlock = below;
     }
 
@@ -269,7 +271,7 @@ final class FakeNode implements NodeQuery {
     }
 
     /** From now on the owner has a second output, of 1,000 TIME, which registers a masternode. */
-    void deposit(boolean locked) {
+    public void deposit(boolean locked) {
         OutPoint deposit = money.deposit();
         collateral = locked ? Set.of(deposit) : Set.of();
     }
@@ -280,7 +282,7 @@ final class FakeNode implements NodeQuery {
     }
 
     @Override
-    public FakeMoney money() {
+    public FakeMoney ledger() {
         return money;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.UtxoState;
-import io.timecoin.node.core.NodeReport;
+import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.rpc.feed.SubscribedClient;
@@ -65,7 +65,8 @@ class ReleasedAnswersTest extends ServedNode {
             String subscribe = call("subscribe", topic.wireName());
             assertThat(calls.answer(subscribe, _ -> true)).isPresent();
         }
-        NodeNotices notices = new NodeNotices(feed, NetworkType.TESTNET, _ -> Optional.empty());
+        NotificationPublisher notices =
+                new NotificationPublisher(feed, NetworkType.TESTNET, _ -> Optional.empty());
         notices.publish(new NodeReport.BlockSynced(7, Hash.ZERO));
         node.evidence().stream().map(NodeReport.EvidenceFound::new).forEach(notices::publish);
         List.of(

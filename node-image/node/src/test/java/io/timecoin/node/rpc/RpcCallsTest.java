@@ -3,7 +3,7 @@ package io.timecoin.node.rpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.rpc.http.Access;
+import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.HttpLimits;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -160,7 +160,7 @@ class RpcCallsTest extends ServedNode {
         restart(
                 new RpcSettings(
                         ANY_PORT,
-                        new Access(List.of(cookie.token()), Set.of()),
+                        new AccessControl(List.of(cookie.token()), Set.of()),
                         Set.of("getblockcount", "rpc.discover"),
                         1_000,
                         HttpLimits.DEFAULT,
@@ -179,7 +179,7 @@ class RpcCallsTest extends ServedNode {
         restart(
                 new RpcSettings(
                         ANY_PORT,
-                        new Access(List.of(cookie.token()), Set.of()),
+                        new AccessControl(List.of(cookie.token()), Set.of()),
                         Set.of(),
                         1,
                         HttpLimits.DEFAULT,

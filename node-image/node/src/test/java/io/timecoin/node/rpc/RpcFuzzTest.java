@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
+import io.timecoin.node.rpc.methods.Methods;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.rpc.feed.NoticeFeed;
-import io.timecoin.node.rpc.http.Access;
+import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.http.Json;
 import java.io.IOException;
@@ -61,7 +61,8 @@ abstract class ServedNode {
         return RpcServer.start(
                 new RpcSettings(
                         ANY_PORT,
-                        new Access(List.of(cookie.token()), Set.of("https://wallet.example")),
+                        new AccessControl(
+                                List.of(cookie.token()), Set.of("https://wallet.example")),
                         Set.of(),
                         1_000,
                         limits,

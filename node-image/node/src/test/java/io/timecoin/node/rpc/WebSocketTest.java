@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.core.NodeReport;
+import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.rpc.feed.NoticeFeed;
 import io.timecoin.node.rpc.http.Json;
@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class WebSocketTest {
     private final FakeNode node = new FakeNode();
     private final NoticeFeed feed = new NoticeFeed();
-    private final NodeNotices notices =
-            new NodeNotices(feed, NetworkType.TESTNET, _ -> Optional.empty());
+    private final NotificationPublisher notices =
+            new NotificationPublisher(feed, NetworkType.TESTNET, _ -> Optional.empty());
     private final HttpClient http = HttpClient.newHttpClient();
     private final Cookie cookie;
     private final RpcServer server;

@@ -11,7 +11,7 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -19,6 +19,12 @@ import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.DamagedStore;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.DirectoryLock;
+import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,8 +84,8 @@ class ChainStoreTest {
     @Test
     void ofEachFaultyMasternodeTheNewestProofIsKept() {
         try (ChainStore store = open(data())) {
-            store.write(List.of(new Write.KeepEvidence(twoVotes(1))));
-            store.write(List.of(new Write.KeepEvidence(twoVotes(2))));
+            store.write(List.of(new Write.SaveEvidence(twoVotes(1))));
+            store.write(List.of(new Write.SaveEvidence(twoVotes(2))));
         }
 
         try (ChainStore store = open(data())) {
@@ -91,7 +97,7 @@ class ChainStoreTest {
     void missedSlotsAreKeptAndOfAnEarlierVersionNoneAreKnown() {
         try (ChainStore store = open(data())) {
             assertThat(store.missedSlots()).isZero();
-            store.write(List.of(new Write.CountMissedSlots(7)));
+            store.write(List.of(new Write.SaveMissedSlots(7)));
         }
 
         try (ChainStore store = open(data())) {
@@ -133,7 +139,7 @@ class ChainStoreTest {
                 new Membership(1, chain.members(), List.of(), List.of(), new TreeMap<>());
         OutPoint contested = new OutPoint(Hash.ZERO, 7);
         try (ChainStore store = open(data())) {
-            assertThat(store.money().adopted()).isZero();
+            assertThat(store.ledger().adopted()).isZero();
             Write.Commit first = chain.next();
             store.write(
                     List.of(
@@ -149,9 +155,9 @@ class ChainStoreTest {
 
         try (ChainStore store = open(data())) {
             assertThat(store.load().membership()).contains(after);
-            assertThat(store.money().adopted()).isEqualTo(1);
-            assertThat(store.money().lock(contested)).contains(OutputLock.contested(contested, 5));
-            assertThat(store.money().isSpent(contested)).isFalse();
+            assertThat(store.ledger().adopted()).isEqualTo(1);
+            assertThat(store.ledger().lock(contested)).contains(OutputLock.contested(contested, 5));
+            assertThat(store.ledger().isSpent(contested)).isFalse();
         }
     }
 
@@ -161,11 +167,11 @@ class ChainStoreTest {
         UtxoChange created = genesis.changes().getFirst();
         try (ChainStore store = open(data())) {
             store.write(List.of(genesis));
-            assertThat(store.money().find(created.utxo().outpoint())).contains(created.utxo());
+            assertThat(store.ledger().find(created.utxo().outpoint())).contains(created.utxo());
 
             Write.Commit spending = chain.next(new UtxoChange.Spent(created.utxo()));
             store.write(List.of(spending));
-            assertThat(store.money().find(created.utxo().outpoint())).isEmpty();
+            assertThat(store.ledger().find(created.utxo().outpoint())).isEmpty();
         }
     }
 
@@ -174,8 +180,8 @@ class ChainStoreTest {
         try (ChainStore store = open(data())) {
             store.write(
                     List.of(
-                            new Write.KeepRecord(TestChain.record(3).toBytes()),
-                            new Write.KeepRecord(RECORD.toBytes())));
+                            new Write.SaveRecord(TestChain.record(3).toBytes()),
+                            new Write.SaveRecord(RECORD.toBytes())));
             assertThat(store.load().consensusRecord()).contains(RECORD);
         }
     }
@@ -221,7 +227,7 @@ class ChainStoreTest {
         StoreIdentity other =
                 new StoreIdentity(new TestChain("another").genesis(), chain.identity().key());
 
-        assertRefused(StoreRefused.Reason.FOREIGN_GENESIS, () -> ChainStore.open(data(), other));
+        assertRefused(StoreException.Reason.FOREIGN_GENESIS, () -> ChainStore.open(data(), other));
     }
 
     @Test
@@ -230,7 +236,7 @@ class ChainStoreTest {
         PublicKey key = new PublicKey(Bytes.of(new byte[PublicKey.LENGTH]));
         StoreIdentity other = new StoreIdentity(chain.identity().genesis(), key);
 
-        assertRefused(StoreRefused.Reason.WRONG_KEY, () -> ChainStore.open(data(), other));
+        assertRefused(StoreException.Reason.WRONG_KEY, () -> ChainStore.open(data(), other));
     }
 
     @Test
@@ -241,10 +247,10 @@ class ChainStoreTest {
                     writes.put(
                             Column.META,
                             Bytes.utf8("format"),
-                            StoreCodec.ofFormat(Formats.KNOWN.newest() + 1)));
+                            StoreCodec.ofFormat(StorageFormats.KNOWN.newest() + 1)));
         }
 
-        assertRefused(StoreRefused.Reason.NEWER_FORMAT, () -> open(data()));
+        assertRefused(StoreException.Reason.NEWER_FORMAT, () -> open(data()));
     }
 
     @Test
@@ -252,20 +258,20 @@ class ChainStoreTest {
         try (ChainStore store = open(data())) {
             assertThat(store.load().head()).isEmpty();
 
-            assertRefused(StoreRefused.Reason.IN_USE, () -> open(data()));
+            assertRefused(StoreException.Reason.IN_USE, () -> open(data()));
             assertThatThrownBy(() -> open(data()))
                     .hasMessageContaining("pid " + ProcessHandle.current().pid());
-            assertThat(DirectoryLock.user(data())).contains(ProcessHandle.current());
+            assertThat(DirectoryLock.holder(data())).contains(ProcessHandle.current());
         }
 
         open(data()).close();
-        assertThat(DirectoryLock.user(data())).isEmpty();
+        assertThat(DirectoryLock.holder(data())).isEmpty();
     }
 
     @Test
     void aPlaceThatIsNoDirectoryIsRefused() throws IOException {
         Files.writeString(data(), "a file");
 
-        assertRefused(StoreRefused.Reason.NOT_WRITABLE, () -> open(data()));
+        assertRefused(StoreException.Reason.NOT_WRITABLE, () -> open(data()));
     }
 }

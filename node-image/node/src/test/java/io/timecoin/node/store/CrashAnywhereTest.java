@@ -2,7 +2,8 @@ package io.timecoin.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class CrashAnywhereTest {
         Path place = directory.resolve("written");
         ChainStore store = ChainStore.open(place, chain.identity());
         for (int i = 0; i < BLOCKS; i++) {
-            store.write(List.of(new Write.KeepRecord(TestChain.record(i).toBytes()), chain.next()));
+            store.write(List.of(new Write.SaveRecord(TestChain.record(i).toBytes()), chain.next()));
             ends.add((int) Files.size(longest(place, ".log")));
         }
         store.close();
@@ -158,7 +159,7 @@ class CrashAnywhereTest {
                 assertThat(state.consensusRecord()).isEmpty();
             }
             return OptionalLong.of(found);
-        } catch (StoreRefused refused) {
+        } catch (StoreException refused) {
             assertThat(refused.toString().lines()).hasSize(1);
             assertThat(refused).hasMessageContaining("time-node resync");
             return OptionalLong.empty();

@@ -7,12 +7,12 @@ import java.util.function.BooleanSupplier;
 public final class Housework {
     private Housework() {}
 
-    static void prune(ChainStore store, long below) {
+    public static void prune(ChainStore store, long below) {
         finish(() -> store.pruneStep(below));
     }
 
     static void beginMigration(ChainStore store) {
-        store.writer().moveOn(new Formats.Occasion.BlockStored(RuleSet.THIRD.number()));
+        store.writer().migrateIfDue(new StorageFormats.Trigger.BlockStored(RuleSet.THIRD.number()));
     }
 
     public static void migrate(ChainStore store) {

@@ -3,8 +3,10 @@ package io.timecoin.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No answer shows that the newest block is indexed after its commit. Without housekeeping, nothing else indexes it here. */
 class IndexBacklogTest {
-    private static final int PAYMENTS = 2 * IndexBacklog.LEAST_TRANSACTIONS;
+    private static final int PAYMENTS = 2 * IndexBacklog.MIN_TRANSACTIONS;
 
     @TempDir private Path directory;
     private final TestChain chain = new TestChain();
@@ -49,19 +51,19 @@ class IndexBacklogTest {
     void eachKindOfReadFindsTheNewestBlock() {
         List<BiFunction<LedgerStore, Transaction, Object>> reads =
                 List.of(
-                        (money, paid) -> money.place(paid.txid()),
+                        (money, paid) -> money.location(paid.txid()),
                         (money, paid) -> money.certificate(paid.txid()),
                         (money, paid) -> money.spent(paid.spends().getFirst()),
                         (money, paid) -> money.isSpent(paid.spends().getFirst()),
                         (money, paid) -> money.history(receiver(paid), Optional.empty(), PAYMENTS),
                         (money, paid) ->
                                 money.outputsOf(receiver(paid), Optional.empty(), PAYMENTS),
-                        (money, paid) -> money.asOfNow(now -> now.place(paid.txid())));
+                        (money, paid) -> money.withSnapshot(now -> now.location(paid.txid())));
         for (BiFunction<LedgerStore, Transaction, Object> read : reads) {
             Transaction paid = commit().getFirst();
 
-            assertThat(read.apply(store.money(), paid))
-                    .isEqualTo(read.apply(reference.money(), paid));
+            assertThat(read.apply(store.ledger(), paid))
+                    .isEqualTo(read.apply(reference.ledger(), paid));
         }
     }
 
@@ -87,8 +89,8 @@ class IndexBacklogTest {
 
         do {
             int coins =
-                    store.money()
-                            .asOfNow(now ->
+                    store.ledger()
+                            .withSnapshot(now ->
                                     payments.scripts().stream()
                                             .mapToInt(script ->
                                                     now.outputsOf(
@@ -118,7 +120,7 @@ class IndexBacklogTest {
         List<Transaction> paid = payments.pay(PAYMENTS);
         write(
                 payments.certify(paid, 4, 5).stream()
-                        .<Write>map(Write.KeepCertificate::new)
+                        .<Write>map(Write.SaveCertificate::new)
                         .toList());
         write(List.of(payments.commit(paid)));
         return paid;
@@ -138,7 +140,7 @@ class IndexBacklogTest {
         payments.scripts()
                 .forEach(script ->
                         answers.add(
-                                asked.money()
+                                asked.ledger()
                                         .outputsOf(script, Optional.empty(), Integer.MAX_VALUE)));
         return answers;
     }
@@ -148,7 +150,7 @@ class IndexBacklogTest {
     }
 
     private static boolean isUnindexed(Path data) {
-        return Database.openToRead(data.resolve("chain"))
+        return Database.openForReading(data.resolve("chain"))
                 .map(database -> {
                     try (database) {
                         return database.rows().get(Column.META, IndexBacklog.KEY).isPresent();

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.RuleSet;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.query.TransactionLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,8 +86,8 @@ class IndexMigrationTest {
             assertThat(LedgerAnswers.of(store, head)).isEqualTo(expected);
             Housework.migrate(store);
             assertThat(LedgerAnswers.of(store, head)).isEqualTo(expected);
-            assertThat(store.money().place(resting.outpoint().txid()))
-                    .contains(new TransactionPlace(2, 1));
+            assertThat(store.ledger().location(resting.outpoint().txid()))
+                    .contains(new TransactionLocation(2, 1));
             assertThat(store.verify()).isEqualTo(head + 1);
         }
         assertThat(rows(name, Column.TRANSACTIONS, Column.SPENT, Column.HISTORY, Column.FINALITY))
@@ -113,12 +116,12 @@ class IndexMigrationTest {
             Transaction loser = payments.spend(List.of(coin, payments.coin()), 1);
             store.write(List.of(new Write.Lock(loser, 1), new Write.Contest(coin.outpoint(), 2)));
             store.write(List.of(payments.commit(List.of(payments.spend(List.of(coin), 1)))));
-            IntStream.rangeClosed(0, JournalWrites.MAX_AGE).forEach(_ -> pay(store, 0));
-            assertThat(store.money().pending()).containsExactly(loser);
+            IntStream.rangeClosed(0, JournalWriter.MAX_AGE).forEach(_ -> pay(store, 0));
+            assertThat(store.ledger().pending()).containsExactly(loser);
 
             Housework.prune(store, store.height());
 
-            assertThat(store.money().pending()).isEmpty();
+            assertThat(store.ledger().pending()).isEmpty();
         }
     }
 
@@ -149,7 +152,7 @@ class IndexMigrationTest {
             assertThat(histories(store)).isNotEqualTo(histories);
 
             for (int height = 6; height > 0; height--) {
-                store.write(List.of(new Write.KeepOld(chain.commits().get(height).block())));
+                store.write(List.of(new Write.SaveBackfilled(chain.commits().get(height).block())));
             }
 
             assertThat(histories(store)).isEqualTo(histories);
@@ -158,7 +161,7 @@ class IndexMigrationTest {
 
     private List<Object> histories(ChainStore store) {
         return payments.scripts().stream()
-                .<Object>map(script -> store.money().history(script, Optional.empty(), 1_000))
+                .<Object>map(script -> store.ledger().history(script, Optional.empty(), 1_000))
                 .toList();
     }
 
@@ -171,8 +174,8 @@ class IndexMigrationTest {
 
             Housework.prune(store, store.height());
 
-            assertThat(store.money().place(resting.outpoint().txid()))
-                    .contains(new TransactionPlace(2, 1));
+            assertThat(store.ledger().location(resting.outpoint().txid()))
+                    .contains(new TransactionLocation(2, 1));
             assertThat(rows("data", Column.PLACES))
                     .isLessThanOrEqualTo(rows("data", Column.UTXOS) + 1);
             assertThat(
@@ -191,7 +194,7 @@ class IndexMigrationTest {
     }
 
     private long rows(String name, Column... columns) {
-        try (Database database = StoreFiles.openToRead(directory.resolve(name))) {
+        try (Database database = StoreFiles.openForReading(directory.resolve(name))) {
             return Stream.of(columns)
                     .mapToLong(column ->
                             database.rows()

@@ -7,10 +7,14 @@ import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.simulated.MemoryFinalityStore;
+import io.timecoin.node.store.backup.Backup;
+import io.timecoin.node.store.codec.CertificatePage;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,21 +71,21 @@ class JournalTest {
                 store.migrateStep();
             }
             if (random.nextInt(12) == 0) {
-                assertAsModel(store.money());
+                assertAsModel(store.ledger());
                 store.close();
                 store = open("data");
-                assertAsModel(store.money());
+                assertAsModel(store.ledger());
             }
         }
-        assertAsModel(store.money());
+        assertAsModel(store.ledger());
         store.close();
     }
 
     @ParameterizedTest
     @ValueSource(
             ints = {
-                JournalWrites.OWN_PAGE - 1,
-                JournalWrites.OWN_PAGE,
+                JournalWriter.MIN_DIRECT_PAGE - 1,
+                JournalWriter.MIN_DIRECT_PAGE,
                 CertificatePage.CAPACITY + 1
             })
     void theCertificatesOfOneWriteSurviveAKillAndReplaceEarlierOnes(int count) throws IOException {
@@ -95,7 +99,7 @@ class JournalTest {
             Crash.copy(directory.resolve("data"), directory.resolve("killed"));
         }
         try (ChainStore restarted = open("killed")) {
-            assertAsModel(restarted.money());
+            assertAsModel(restarted.ledger());
         }
     }
 
@@ -122,7 +126,7 @@ class JournalTest {
     private List<Write> lock(List<Transaction> transactions, long lockedAt) {
         seen.addAll(transactions);
         undecided.addAll(transactions);
-        transactions.forEach(transaction -> model.keepLocks(transaction, lockedAt));
+        transactions.forEach(transaction -> model.saveLocks(transaction, lockedAt));
         return transactions.stream()
                 .<Write>map(transaction -> new Write.Lock(transaction, lockedAt))
                 .toList();
@@ -145,7 +149,7 @@ class JournalTest {
                 transactions.isEmpty() ? List.of() : payments.certify(transactions, 4, 5);
         certificates.forEach(
                 certificate -> model.certificates().put(certificate.txid(), certificate));
-        return certificates.stream().<Write>map(Write.KeepCertificate::new).toList();
+        return certificates.stream().<Write>map(Write.SaveCertificate::new).toList();
     }
 
     private List<Write> contest(List<Transaction> transactions) {
@@ -200,13 +204,13 @@ class JournalTest {
                             () -> certify(List.copyOf(undecided)),
                             () -> List.of(commit(List.copyOf(undecided.subList(0, 150)))),
                             () ->
-                                    IntStream.range(0, JournalWrites.MAX_AGE)
+                                    IntStream.range(0, JournalWriter.MAX_AGE)
                                             .mapToObj(_ -> commit(List.of()))
                                             .toList(),
                             () -> List.of(commit(List.copyOf(undecided))));
             for (int tick = 0; tick < ticks.size(); tick++) {
                 List<Write> batch = ticks.get(tick).get();
-                List<Object> before = answers(store.money());
+                List<Object> before = answers(store.ledger());
                 long start = Files.size(Crash.log(data));
                 store.write(batch);
                 long end = Files.size(Crash.log(data));
@@ -216,8 +220,8 @@ class JournalTest {
 
                 try (ChainStore torn = open("torn" + tick);
                         ChainStore killed = open("killed" + tick)) {
-                    assertThat(answers(torn.money())).isEqualTo(before);
-                    assertAsModel(killed.money());
+                    assertThat(answers(torn.ledger())).isEqualTo(before);
+                    assertAsModel(killed.ledger());
                 }
             }
         }
@@ -230,7 +234,7 @@ class JournalTest {
                                 money.lock(transaction.spends().getFirst()),
                                 money.transaction(transaction.txid()),
                                 money.certificate(transaction.txid()),
-                                money.place(transaction.txid())))
+                                money.location(transaction.txid())))
                 .toList();
     }
 
@@ -245,7 +249,7 @@ class JournalTest {
 
             assertThat(List.of(Column.JOURNAL, Column.LOCKS, Column.PENDING, Column.FINALITY))
                     .allSatisfy(column -> assertThat(rows(column)).isZero());
-            assertAsModel(store.money());
+            assertAsModel(store.ledger());
         }
     }
 
@@ -257,8 +261,8 @@ class JournalTest {
             }
 
             assertThat(rows(Column.JOURNAL))
-                    .isEqualTo(JournalWrites.MAX_BYTES / Bincode.size(seen.getFirst()));
-            assertAsModel(store.money());
+                    .isEqualTo(JournalWriter.MAX_BYTES / Bincode.size(seen.getFirst()));
+            assertAsModel(store.ledger());
         }
     }
 
@@ -271,7 +275,7 @@ class JournalTest {
         ChainStore.reset(directory.resolve("data"), chain.identity(), false);
 
         try (ChainStore store = open("data")) {
-            assertLocksAsModel(store.money());
+            assertLocksAsModel(store.ledger());
         }
     }
 
@@ -294,7 +298,7 @@ class JournalTest {
                     false);
 
             try (ChainStore own = open("own")) {
-                assertThat(own.money().lock(coin.outpoint()))
+                assertThat(own.ledger().lock(coin.outpoint()))
                         .isEqualTo(model.lock(coin.outpoint()))
                         .isPresent();
             }
@@ -302,7 +306,7 @@ class JournalTest {
     }
 
     private long rows(Column column) {
-        try (Database database = StoreFiles.openToRead(directory.resolve("data"))) {
+        try (Database database = StoreFiles.openForReading(directory.resolve("data"))) {
             return database.rows().scan(column, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).size();
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.store.query.TransactionLocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -18,7 +19,7 @@ public final class LedgerAnswers {
 
     /** Of all blocks that the store has, up to a height. */
     public static List<Object> of(ChainStore store, long head) {
-        LedgerStore money = store.money();
+        LedgerStore money = store.ledger();
         List<Object> answers = new ArrayList<>();
         Set<Bytes> scripts = new LinkedHashSet<>();
         for (long height = 0; height <= head; height++) {
@@ -27,7 +28,7 @@ public final class LedgerAnswers {
                     store.block(height)
                             .map(block -> block.block().transactions())
                             .orElse(List.of())) {
-                answers.add(money.place(transaction.txid()).orElseThrow());
+                answers.add(money.location(transaction.txid()).orElseThrow());
                 answers.add(money.certificate(transaction.txid()));
                 transaction
                         .spends()
@@ -41,11 +42,11 @@ public final class LedgerAnswers {
                     .ifPresent(spent -> answers.add(money.spent(spent)));
         }
         for (Bytes script : scripts) {
-            List<TransactionPlace> history =
+            List<TransactionLocation> history =
                     money.historyAfter(script, Optional.empty(), Integer.MAX_VALUE);
             assertThat(money.history(script, Optional.empty(), Integer.MAX_VALUE))
                     .isEqualTo(history.reversed());
-            answers.add(history.stream().filter(place -> place.height() <= head).toList());
+            answers.add(history.stream().filter(location -> location.height() <= head).toList());
         }
         return answers;
     }

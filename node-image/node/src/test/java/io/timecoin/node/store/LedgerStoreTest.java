@@ -8,13 +8,14 @@ import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.chain.UtxoStateHash;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.store.query.UtxoSetSummary;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -39,8 +40,8 @@ class LedgerStoreTest {
         }
 
         try (ChainStore store = open()) {
-            assertThat(store.money().lock(COIN)).contains(new OutputLock(payment.txid(), 5));
-            assertThat(store.money().pending()).containsExactly(payment);
+            assertThat(store.ledger().lock(COIN)).contains(new OutputLock(payment.txid(), 5));
+            assertThat(store.ledger().pending()).containsExactly(payment);
         }
     }
 
@@ -53,16 +54,16 @@ class LedgerStoreTest {
                         .sorted(Comparator.comparing(ReportedPayment::txid))
                         .toList();
         try (ChainStore store = open()) {
-            store.write(List.of(chain.next(), new Write.KeepReported(moved)));
+            store.write(List.of(chain.next(), new Write.SaveReported(moved)));
             store.write(
                     List.of(
                             new Write.DeleteReported(moved.txid(), moved.awaited()),
-                            new Write.KeepReported(waiting.getFirst()),
-                            new Write.KeepReported(waiting.getLast())));
+                            new Write.SaveReported(waiting.getFirst()),
+                            new Write.SaveReported(waiting.getLast())));
         }
 
         try (ChainStore store = open()) {
-            LedgerStore money = store.money();
+            LedgerStore money = store.ledger();
             Hash first = waiting.getFirst().txid();
             Hash last = waiting.getLast().txid();
             assertThat(money.reportedPayments()).isEqualTo(waiting);
@@ -102,9 +103,9 @@ class LedgerStoreTest {
                             .toList();
             outputs.forEach(expected::add);
 
-            assertThat(store.money().outputSet())
+            assertThat(store.ledger().utxoSetSummary())
                     .isEqualTo(
-                            new OutputSet(
+                            new UtxoSetSummary(
                                     2,
                                     chain.head().hash(),
                                     outputs.size(),

@@ -3,7 +3,8 @@ package io.timecoin.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.store.backup.Backup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Gatherers;
@@ -61,8 +62,8 @@ class PaymentSizeTest {
             List<Transaction> paid = payments.pay(COINS);
 
             payments.certify(paid, masternodes, 8).stream()
-                    .<Write>map(Write.KeepCertificate::new)
-                    .gather(Gatherers.windowFixed(JournalWrites.OWN_PAGE))
+                    .<Write>map(Write.SaveCertificate::new)
+                    .gather(Gatherers.windowFixed(JournalWriter.MIN_DIRECT_PAGE))
                     .forEach(store::write);
             store.write(List.of(payments.commit(paid)));
 

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.store.error.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class StoreResetTest {
 
     private void fill(ConsensusRecord record) {
         try (ChainStore store = open()) {
-            store.write(List.of(new Write.KeepRecord(record.toBytes()), chain.next()));
+            store.write(List.of(new Write.SaveRecord(record.toBytes()), chain.next()));
         }
     }
 
@@ -50,7 +51,7 @@ class StoreResetTest {
         Files.delete(directory.resolve("chain/CURRENT"));
 
         assertThatThrownBy(() -> ChainStore.reset(directory, chain.identity(), false))
-                .isInstanceOf(StoreRefused.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining("might double-sign")
                 .hasMessageContaining("--forget-votes");
         assertThat(directory.resolve("chain")).isNotEmptyDirectory();

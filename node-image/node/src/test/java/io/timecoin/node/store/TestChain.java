@@ -24,7 +24,7 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.consensus.ConsensusStep;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
@@ -44,7 +44,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A chain of one masternode at first, whose signatures nobody checks. */
-final class TestChain {
+public final class TestChain {
     private static final PublicKey KEY = new PublicKey(Bytes.fromHex("11".repeat(32)));
 
     private static final Signature SIGNATURE = new Signature(Bytes.fromHex("22".repeat(64)));
@@ -54,15 +54,15 @@ final class TestChain {
     private final List<Write.Commit> commits = new ArrayList<>();
     private Membership membership;
 
-    TestChain() {
+    public TestChain() {
         this("test");
     }
 
-    TestChain(String network) {
+    public TestChain(String network) {
         this(network, AdmissionRule.CLOSED);
     }
 
-    TestChain(String network, AdmissionRule admission) {
+    public TestChain(String network, AdmissionRule admission) {
         genesis =
                 new Genesis(
                         network,
@@ -75,19 +75,19 @@ final class TestChain {
         membership = Membership.genesis(genesis.memberSet());
     }
 
-    Genesis genesis() {
+    public Genesis genesis() {
         return genesis;
     }
 
     /** Writes the next blocks, the first one included, each in a batch of its own with a consensus record. */
-    void write(ChainStore store, int blocks, ConsensusRecord record) {
+    public void write(ChainStore store, int blocks, ConsensusRecord record) {
         for (int i = 0; i < blocks; i++) {
-            store.write(List.of(new Write.KeepRecord(record.toBytes()), next()));
+            store.write(List.of(new Write.SaveRecord(record.toBytes()), next()));
         }
     }
 
     /** What a key has signed that has signed nothing at this height. */
-    static ConsensusRecord record(long height) {
+    public static ConsensusRecord record(long height) {
         return new ConsensusRecord(
                 height,
                 0,
@@ -99,24 +99,24 @@ final class TestChain {
                 List.of());
     }
 
-    StoreIdentity identity() {
+    public StoreIdentity identity() {
         return new StoreIdentity(genesis, KEY);
     }
 
     /** Believes every signature. */
-    CopyProof proof() {
+    public ChainVerifier proof() {
         return proof(Optional.empty());
     }
 
-    CopyProof proof(Optional<Checkpoint> trusted) {
+    public ChainVerifier proof(Optional<Checkpoint> trusted) {
         return proof((_, _, _) -> true, trusted);
     }
 
-    CopyProof proof(SignatureVerifier signatures, Optional<Checkpoint> trusted) {
-        return new CopyProof(genesis, signatures, trusted);
+    public ChainVerifier proof(SignatureVerifier signatures, Optional<Checkpoint> trusted) {
+        return new ChainVerifier(genesis, signatures, trusted);
     }
 
-    List<Write.Commit> commits() {
+    public List<Write.Commit> commits() {
         return commits;
     }
 
@@ -125,16 +125,16 @@ final class TestChain {
     }
 
     /** The masternodes of the next block. */
-    Membership membership() {
+    public Membership membership() {
         return membership;
     }
 
-    ChainState head() {
+    public ChainState head() {
         return commits.getLast().after();
     }
 
     /** The next block, genesis first, with what it does and some more. */
-    Write.Commit next(UtxoChange... more) {
+    public Write.Commit next(UtxoChange... more) {
         Write.Commit commit;
         if (commits.isEmpty()) {
             ChainState state = ChainState.genesis(genesis);
@@ -153,7 +153,7 @@ final class TestChain {
     }
 
     /** The statement of the first masternode as the only survivor. */
-    SignedStatement statement() {
+    public SignedStatement statement() {
         return new SignedStatement(
                 new Statement(
                         KEY,
@@ -169,7 +169,7 @@ final class TestChain {
     }
 
     /** Adds the recovery block of {@link #statement} to the commits. */
-    RecoveryId recover() {
+    public RecoveryId recover() {
         SignatureVerifier anything = (_, _, _) -> true;
         RecoveryPlan plan = new RecoveryRecord(List.of(statement())).plan(genesis, anything);
         Block block = plan.blocks().getLast();
@@ -189,12 +189,12 @@ final class TestChain {
     }
 
     /** The next block, with a transaction that pays an output to somebody else. */
-    Write.Commit nextSpending(Utxo utxo) {
+    public Write.Commit nextSpending(Utxo utxo) {
         return nextSpending(utxo, Bytes.utf8("TIME0other"));
     }
 
     /** The next block, by which a masternode joins. */
-    Write.Commit nextJoining(Utxo utxo, PublicKey key) {
+    public Write.Commit nextJoining(Utxo utxo, PublicKey key) {
         Address owner = Address.of(key, genesis.type());
         Member member = new Member(key, MasternodeTier.FREE, owner.toString(), "free-1");
         return nextSpending(utxo, new MembershipRecord.Join(member, owner, SIGNATURE).toScript());
@@ -224,7 +224,7 @@ final class TestChain {
     }
 
     /** The next block, with which these rules begin. */
-    Write.Commit nextUnder(RuleSet rules) {
+    public Write.Commit nextUnder(RuleSet rules) {
         Block block =
                 BlockBuilder.next(genesis, head(), membership, new BlockTerms(rules), List.of(), 0);
         commits.add(commit(block, head().after(block, changes(block)), changes(block)));

@@ -10,7 +10,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
-import io.timecoin.node.core.Write;
+import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Payments and certificates with the size and randomness of real ones; nobody checks their signatures. */
-final class TestPayments {
+public final class TestPayments {
     private static final int OWNERS = 200;
 
     /** Payments by which a batch of approvals may be late. */
@@ -41,7 +41,7 @@ final class TestPayments {
     private final Map<OutPoint, Utxo> created = new HashMap<>();
     private final Map<Integer, List<PublicKey>> voters = new HashMap<>();
 
-    TestPayments(TestChain chain, long seed) {
+    public TestPayments(TestChain chain, long seed) {
         this.chain = chain;
         this.random = new Random(seed);
         this.keys = Stream.generate(() -> random(PublicKey.LENGTH)).limit(OWNERS).toList();
@@ -53,7 +53,7 @@ final class TestPayments {
     }
 
     /** The genesis, a block with a reward, and one that splits it into so many coins. */
-    List<Write> begin(int count) {
+    public List<Write> begin(int count) {
         Write.Commit genesis = chain.next();
         Write.Commit rewarded = chain.next();
         Utxo reward = rewarded.changes().getFirst().utxo();
@@ -70,7 +70,7 @@ final class TestPayments {
         return coins.remove();
     }
 
-    List<Transaction> pay(int count) {
+    public List<Transaction> pay(int count) {
         return Stream.generate(() -> spend(List.of(coin()), 1)).limit(count).toList();
     }
 
@@ -111,14 +111,15 @@ final class TestPayments {
     void write(
             ChainStore store, List<Transaction> payments, List<FinalityCertificate> certificates) {
         store.write(payments.stream().<Write>map(payment -> new Write.Lock(payment, 1)).toList());
-        store.write(certificates.stream().<Write>map(Write.KeepCertificate::new).toList());
+        store.write(certificates.stream().<Write>map(Write.SaveCertificate::new).toList());
         store.write(List.of(commit(payments)));
     }
 
     private record Arrival(int time, ApprovalBatch.Entry entry) {}
 
     /** Each masternode cuts the payments into batches at places of its own; a certificate has the first quorum to arrive. */
-    List<FinalityCertificate> certify(List<Transaction> payments, int masternodes, int batchSize) {
+    public List<FinalityCertificate> certify(
+            List<Transaction> payments, int masternodes, int batchSize) {
         List<Hash> txids = payments.stream().map(Transaction::txid).toList();
         List<List<Arrival>> arrivals =
                 txids.stream().<List<Arrival>>map(_ -> new ArrayList<>()).toList();

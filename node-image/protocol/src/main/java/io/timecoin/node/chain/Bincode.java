@@ -12,11 +12,11 @@ import java.util.List;
  */
 public final class Bincode {
     private static final int OUT_POINT_BYTES = Hash.LENGTH + Integer.BYTES;
-    private static final int LEAST_INPUT_BYTES = OUT_POINT_BYTES + Long.BYTES + Integer.BYTES;
-    private static final int LEAST_OUTPUT_BYTES = 2 * Long.BYTES;
-    private static final int LEAST_TRANSACTION_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
+    private static final int MIN_INPUT_BYTES = OUT_POINT_BYTES + Long.BYTES + Integer.BYTES;
+    private static final int MIN_OUTPUT_BYTES = 2 * Long.BYTES;
+    private static final int MIN_TRANSACTION_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
     private static final int HEADER_BYTES = Integer.BYTES + 3 * Long.BYTES + 2 * Hash.LENGTH;
-    private static final int LEAST_REWARD_BYTES = 2 * Long.BYTES;
+    private static final int MIN_REWARD_BYTES = 2 * Long.BYTES;
 
     private Bincode() {}
 
@@ -41,12 +41,12 @@ public final class Bincode {
     }
 
     static long size(List<TxInput> inputs, List<TxOutput> outputs) {
-        long size = LEAST_TRANSACTION_BYTES;
+        long size = MIN_TRANSACTION_BYTES;
         for (TxInput input : inputs) {
-            size += LEAST_INPUT_BYTES + input.scriptSig().length();
+            size += MIN_INPUT_BYTES + input.scriptSig().length();
         }
         for (TxOutput output : outputs) {
-            size += LEAST_OUTPUT_BYTES + output.scriptPubkey().length();
+            size += MIN_OUTPUT_BYTES + output.scriptPubkey().length();
         }
         return size;
     }
@@ -58,7 +58,7 @@ public final class Bincode {
             size += size(transaction);
         }
         for (MasternodeReward reward : block.masternodeRewards()) {
-            size += LEAST_REWARD_BYTES + Bytes.utf8(reward.address()).length();
+            size += MIN_REWARD_BYTES + Bytes.utf8(reward.address()).length();
         }
         return size;
     }
@@ -96,10 +96,8 @@ public final class Bincode {
         Block block =
                 new Block(
                         readHeader(in),
-                        in.list(LEAST_TRANSACTION_BYTES, () -> readTransaction(in)),
-                        in.list(
-                                LEAST_REWARD_BYTES,
-                                () -> new MasternodeReward(in.text(), in.u64())));
+                        in.list(MIN_TRANSACTION_BYTES, () -> readTransaction(in)),
+                        in.list(MIN_REWARD_BYTES, () -> new MasternodeReward(in.text(), in.u64())));
         in.end();
         return block;
     }
@@ -153,10 +151,8 @@ public final class Bincode {
     private static Transaction readTransaction(BincodeReader in) {
         return new Transaction(
                 in.u32(),
-                in.list(
-                        LEAST_INPUT_BYTES,
-                        () -> new TxInput(readOutPoint(in), in.bytes(), in.u32())),
-                in.list(LEAST_OUTPUT_BYTES, () -> new TxOutput(in.u64(), in.bytes())),
+                in.list(MIN_INPUT_BYTES, () -> new TxInput(readOutPoint(in), in.bytes(), in.u32())),
+                in.list(MIN_OUTPUT_BYTES, () -> new TxOutput(in.u64(), in.bytes())),
                 in.u32(),
                 in.u64());
     }

@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 /** Writes values sequentially in the binary format (protocol.md, Types). */
 public final class BincodeWriter {
     /** Initial capacity in bytes; enough for most outputs, headers and transactions. */
-    private static final int USUAL_SIZE = 256;
+    private static final int DEFAULT_CAPACITY = 256;
 
     private byte[] out;
     private int length;
 
     public BincodeWriter() {
-        this(USUAL_SIZE);
+        this(DEFAULT_CAPACITY);
     }
 
     /** @param expected initial capacity in bytes */

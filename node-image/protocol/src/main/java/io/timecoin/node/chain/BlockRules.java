@@ -153,8 +153,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
     public static Optional<String> faultOfBody(Block block) {
         if (RuleSet.of(block.header()).isEmpty()) {
             return Optional.of(
-                    "its rule set %d needs a later release"
-                            .formatted(block.header().version()));
+                    "its rule set %d needs a later release".formatted(block.header().version()));
         }
         // Repeating the last transactions of a list can leave its Merkle root unchanged.
         long different = block.transactions().stream().map(Transaction::txid).distinct().count();
@@ -246,8 +245,7 @@ public record BlockRules(Genesis genesis, TransactionRules rules) {
         return block.masternodeRewards().equals(expected.masternodeRewards())
                 ? Optional.empty()
                 : invalid(
-                        Violation.WRONG_REWARDS,
-                        "the list of rewards does not match the coinbase");
+                        Violation.WRONG_REWARDS, "the list of rewards does not match the coinbase");
     }
 
     /** A block field whose value the rules fully determine. */

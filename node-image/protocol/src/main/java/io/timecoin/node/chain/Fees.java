@@ -22,10 +22,10 @@ public final class Fees {
 
     /** Returns the minimum fee for a charged amount; see {@link RuleSet#chargesGains}. */
     public static long least(long charged) {
-        return Math.max(MINIMUM, leastByRate(charged));
+        return Math.max(MINIMUM, minimumByRate(charged));
     }
 
-    static long leastByRate(long charged) {
+    static long minimumByRate(long charged) {
         return charged / RATE_DIVISOR;
     }
 

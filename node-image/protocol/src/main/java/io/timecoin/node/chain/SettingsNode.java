@@ -20,7 +20,7 @@ record SettingsNode(String path, JsonNode node) {
         JsonNode value = node.path(name);
         SettingsNode field = new SettingsNode(path + "." + name, value);
         if (value.isMissingNode()) {
-            throw field.wrong("is missing");
+            throw field.invalid("is missing");
         }
         return field;
     }
@@ -33,12 +33,12 @@ record SettingsNode(String path, JsonNode node) {
     /** Requires an object that has no fields other than these. */
     void requireOnly(String... known) {
         if (!node.isObject()) {
-            throw wrong("must be an object");
+            throw invalid("must be an object");
         }
         for (var field : node.properties()) {
             if (!Arrays.asList(known).contains(field.getKey())) {
                 throw new SettingsNode(path + "." + field.getKey(), field.getValue())
-                        .wrong("is unknown; known fields: " + String.join(", ", known));
+                        .invalid("is unknown; known fields: " + String.join(", ", known));
             }
         }
     }
@@ -47,7 +47,7 @@ record SettingsNode(String path, JsonNode node) {
     String text(int limit) {
         String text = node.textValue();
         if (text == null || text.isEmpty() || text.length() > limit) {
-            throw wrong("must be a string of 1 to " + limit + " characters");
+            throw invalid("must be a string of 1 to " + limit + " characters");
         }
         return text;
     }
@@ -56,7 +56,7 @@ record SettingsNode(String path, JsonNode node) {
     long integer(long least, long most) {
         boolean fits = node.isIntegralNumber() && node.canConvertToLong();
         if (!fits || node.longValue() < least || node.longValue() > most) {
-            throw wrong("must be a whole number from " + least + " to " + most);
+            throw invalid("must be a whole number from " + least + " to " + most);
         }
         return node.longValue();
     }
@@ -64,7 +64,7 @@ record SettingsNode(String path, JsonNode node) {
     /** Returns the elements of an array of at most {@code limit} elements. */
     List<SettingsNode> elements(int limit) {
         if (!node.isArray() || node.size() > limit) {
-            throw wrong("must be an array of at most " + limit + " elements");
+            throw invalid("must be an array of at most " + limit + " elements");
         }
         return IntStream.range(0, node.size())
                 .mapToObj(i -> new SettingsNode(path + "[" + i + "]", node.get(i)))
@@ -75,7 +75,7 @@ record SettingsNode(String path, JsonNode node) {
     <T> T convert(Function<String, T> conversion) {
         String text = node.textValue();
         if (text == null) {
-            throw wrong("must be a string");
+            throw invalid("must be a string");
         }
         return check(() -> conversion.apply(text));
     }
@@ -84,22 +84,22 @@ record SettingsNode(String path, JsonNode node) {
     <T> T check(Supplier<T> value) {
         try {
             return value.get();
-        } catch (WrongSetting e) {
+        } catch (InvalidSettingException e) {
             throw e;
         } catch (IllegalArgumentException e) {
-            throw new WrongSetting(path + ": " + e.getMessage(), e);
+            throw new InvalidSettingException(path + ": " + e.getMessage(), e);
         }
     }
 
-    private WrongSetting wrong(String problem) {
-        return new WrongSetting(path + " " + problem, null);
+    private InvalidSettingException invalid(String problem) {
+        return new InvalidSettingException(path + " " + problem, null);
     }
 
     /** A validation error whose message includes the path. */
-    private static final class WrongSetting extends IllegalArgumentException {
+    private static final class InvalidSettingException extends IllegalArgumentException {
         private static final long serialVersionUID = 1;
 
-        private WrongSetting(String message, @Nullable Throwable cause) {
+        private InvalidSettingException(String message, @Nullable Throwable cause) {
             super(message, cause);
         }
     }

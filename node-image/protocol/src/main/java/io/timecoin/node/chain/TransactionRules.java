@@ -226,7 +226,7 @@ public record TransactionRules(
         }
         long fee = in.getAsLong() - out.getAsLong();
         // Gains never exceed the output total, so most fees pass without computing them.
-        boolean needsGains = inForce.chargesGains() && fee < Fees.leastByRate(out.getAsLong());
+        boolean needsGains = inForce.chargesGains() && fee < Fees.minimumByRate(out.getAsLong());
         return faultOfFee(fee, needsGains ? Fees.gains(transaction, spent) : out.getAsLong());
     }
 
@@ -236,7 +236,7 @@ public record TransactionRules(
                     Violation.FEE_BELOW_MINIMUM,
                     "the fee is %d units, and the minimum is %d".formatted(fee, Fees.MINIMUM));
         }
-        return fee < Fees.leastByRate(charged)
+        return fee < Fees.minimumByRate(charged)
                 ? invalid(
                         Violation.FEE_BELOW_RATE,
                         "the fee is %d units, and 0.1 %% of %s is %d"
@@ -245,7 +245,7 @@ public record TransactionRules(
                                         inForce.chargesGains()
                                                 ? "what addresses gain"
                                                 : "the outputs",
-                                        Fees.leastByRate(charged)))
+                                        Fees.minimumByRate(charged)))
                 : Optional.empty();
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 public final class UtxoOverlay implements UtxoSource {
     /** Cached outputs that survive {@link #clear}, about 5 MB: block validation looks up its payments' inputs again. */
-    private static final int MOST_FOUND = 16_384;
+    private static final int MAX_CACHED = 16_384;
 
     private final UtxoSource below;
     private final Function<OutPoint, Optional<Utxo>> findBelow;
@@ -70,7 +70,7 @@ public final class UtxoOverlay implements UtxoSource {
         if (!changed.isEmpty()) {
             changed = new LinkedHashMap<>();
         }
-        if (found.size() > MOST_FOUND) {
+        if (found.size() > MAX_CACHED) {
             found = new LinkedHashMap<>();
         }
     }

@@ -50,7 +50,7 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /** Wraps an array without copying. The caller must not keep a reference to it. */
-    static Bytes owning(byte[] bytes) {
+    static Bytes wrap(byte[] bytes) {
         return new Bytes(bytes);
     }
 

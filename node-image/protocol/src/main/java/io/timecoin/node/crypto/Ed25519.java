@@ -27,7 +27,7 @@ public final class Ed25519 implements SignatureVerifier {
     private static final String KEY_ALGORITHM = "EdDSA";
 
     /** Parsed keys cached per thread: enough for the largest voter set and for frequent payers. */
-    static final int KEPT_KEYS = 256;
+    static final int CACHED_KEYS = 256;
 
     /** The X.509 bytes that precede the raw key. */
     private static final Bytes X509_PREFIX = Bytes.fromHex("302a300506032b6570032100");
@@ -70,7 +70,9 @@ public final class Ed25519 implements SignatureVerifier {
             java.security.Signature verifier = kept.remove(key);
             if (verifier == null) {
                 verifier =
-                        kept.size() < KEPT_KEYS ? newSignature() : kept.pollFirstEntry().getValue();
+                        kept.size() < CACHED_KEYS
+                                ? newSignature()
+                                : kept.pollFirstEntry().getValue();
                 verifier.initVerify(new EncodedPublicKey(key));
             }
             verifier.update(message.toArray());

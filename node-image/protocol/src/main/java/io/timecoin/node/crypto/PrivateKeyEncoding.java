@@ -38,7 +38,7 @@ final class PrivateKeyEncoding {
             ByteBuffer key = element(ByteBuffer.wrap(encoding.toArray()), SEQUENCE);
             element(key, INTEGER);
             if (!Bytes.of(element(key, SEQUENCE)).equals(ED25519_IDENTIFIER)) {
-                throw otherKind();
+                throw notEd25519();
             }
             Bytes seed = Bytes.of(element(element(key, OCTET_STRING), OCTET_STRING));
             while (key.hasRemaining()) {
@@ -46,19 +46,19 @@ final class PrivateKeyEncoding {
                 Bytes value = Bytes.of(element(key, tag));
                 if (tag == PUBLIC_KEY || tag == WRAPPED_PUBLIC_KEY) {
                     int start = Math.max(0, value.length() - PublicKey.LENGTH);
-                    matching(seed, value.slice(start, value.length()));
+                    requireMatchingPublicKey(seed, value.slice(start, value.length()));
                 }
             }
-            return complete(seed);
+            return requireSeedLength(seed);
         } catch (BufferUnderflowException e) {
-            throw otherKind();
+            throw notEd25519();
         }
     }
 
     /** Reads the content of the next DER element. */
     private static ByteBuffer element(ByteBuffer from, int tag) {
         if (Byte.toUnsignedInt(from.get()) != tag) {
-            throw otherKind();
+            throw notEd25519();
         }
         int length = Byte.toUnsignedInt(from.get());
         if (length > Byte.MAX_VALUE) {
@@ -74,7 +74,7 @@ final class PrivateKeyEncoding {
     /** Parses the OpenSSH key format (PROTOCOL.key): length-prefixed fields, with the public key first. */
     static Bytes ofOpenSsh(Bytes encoding) {
         if (!encoding.startsWith(OPENSSH_MAGIC)) {
-            throw otherKind();
+            throw notEd25519();
         }
         try {
             ByteBuffer key = ByteBuffer.wrap(encoding.toArray()).position(OPENSSH_MAGIC.length());
@@ -90,12 +90,12 @@ final class PrivateKeyEncoding {
             ByteBuffer secret = ByteBuffer.wrap(part(key).toArray());
             int check = secret.getInt();
             if (keys != 1 || secret.getInt() != check || !part(secret).equals(OPENSSH_ED25519)) {
-                throw otherKind();
+                throw notEd25519();
             }
             Bytes publicKey = part(secret);
-            return matching(part(secret).slice(0, Ed25519.SEED_LENGTH), publicKey);
+            return requireMatchingPublicKey(part(secret).slice(0, Ed25519.SEED_LENGTH), publicKey);
         } catch (BufferUnderflowException e) {
-            throw otherKind();
+            throw notEd25519();
         }
     }
 
@@ -113,22 +113,22 @@ final class PrivateKeyEncoding {
     }
 
     /** Returns the seed after checking that the public key matches it. */
-    static Bytes matching(Bytes seed, Bytes publicKey) {
-        if (!Ed25519.publicKey(complete(seed)).bytes().equals(publicKey)) {
+    static Bytes requireMatchingPublicKey(Bytes seed, Bytes publicKey) {
+        if (!Ed25519.publicKey(requireSeedLength(seed)).bytes().equals(publicKey)) {
             throw new IllegalArgumentException(
                     "the public key in it belongs to another private key: it was changed or damaged");
         }
         return seed;
     }
 
-    private static Bytes complete(Bytes seed) {
+    private static Bytes requireSeedLength(Bytes seed) {
         if (seed.length() != Ed25519.SEED_LENGTH) {
-            throw otherKind();
+            throw notEd25519();
         }
         return seed;
     }
 
-    static IllegalArgumentException otherKind() {
+    static IllegalArgumentException notEd25519() {
         return new IllegalArgumentException(
                 "not an Ed25519 key; create one with `time-node keys generate` or `openssl genpkey"
                         + " -algorithm ed25519`");

@@ -70,7 +70,7 @@ public final class PrivateKeyText {
                     throw new IllegalArgumentException(
                             "the key is encrypted, and no passphrase can be entered when a"
                                     + " masternode starts; `openssl pkey -in FILE -out NEW` decrypts it");
-            default -> throw PrivateKeyEncoding.otherKind();
+            default -> throw PrivateKeyEncoding.notEd25519();
         };
     }
 
@@ -94,6 +94,7 @@ public final class PrivateKeyText {
         Bytes seed = key.slice(0, Ed25519.SEED_LENGTH);
         return key.length() == Ed25519.SEED_LENGTH
                 ? seed
-                : PrivateKeyEncoding.matching(seed, key.slice(Ed25519.SEED_LENGTH, key.length()));
+                : PrivateKeyEncoding.requireMatchingPublicKey(
+                        seed, key.slice(Ed25519.SEED_LENGTH, key.length()));
     }
 }

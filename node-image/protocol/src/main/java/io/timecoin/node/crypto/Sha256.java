@@ -5,22 +5,22 @@ import java.security.NoSuchAlgorithmException;
 
 /** SHA-256, the only hash function of the protocol (protocol.md, Types). */
 public final class Sha256 {
-    private static final PerThread<MessageDigest> OWN = new PerThread<>(Sha256::find);
+    private static final PerThread<MessageDigest> DIGEST = new PerThread<>(Sha256::newDigest);
 
     private Sha256() {}
 
     /** Returns the digest of the concatenated parts. */
     public static Hash hash(Bytes... parts) {
-        MessageDigest digest = OWN.get();
+        MessageDigest digest = DIGEST.get();
         for (Bytes part : parts) {
             part.addTo(digest);
         }
-        return new Hash(Bytes.owning(digest.digest()));
+        return new Hash(Bytes.wrap(digest.digest()));
     }
 
     /** An incremental SHA-256 computation. */
     public static final class Running {
-        private final MessageDigest digest = find();
+        private final MessageDigest digest = newDigest();
 
         public Running add(Bytes part) {
             part.addTo(digest);
@@ -29,11 +29,11 @@ public final class Sha256 {
 
         /** Returns the digest of all parts added so far, and resets it. */
         public Hash end() {
-            return new Hash(Bytes.owning(digest.digest()));
+            return new Hash(Bytes.wrap(digest.digest()));
         }
     }
 
-    private static MessageDigest find() {
+    private static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

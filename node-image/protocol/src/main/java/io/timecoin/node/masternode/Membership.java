@@ -133,10 +133,10 @@ public record Membership(
                 BlockTerms.of(block).filter(terms -> terms.rules().hasSeats());
         if (seated.isEmpty()) {
             List<MembershipChange> queue = new MembershipQueue(this, network).with(block).changes();
-            return new Membership(number, set, earlier, queue, deposits).advanced();
+            return new Membership(number, set, earlier, queue, deposits).applyNextQueued();
         }
         Seating seating = new Seating(this);
-        seated.get().motion().ifPresent(seating::carry);
+        seated.get().motion().ifPresent(seating::applyMotion);
         block.transactions().stream().skip(1).forEach(spend -> seating.add(spend, network));
         return seating.membership();
     }
@@ -148,12 +148,12 @@ public record Membership(
      */
     public Membership recovered(Set<PublicKey> survivors) {
         Seating seating = new Seating(this);
-        seating.keepVoters(survivors);
+        seating.retainVoters(survivors);
         return seating.newSet();
     }
 
     /** Returns the {@code earlier} list of the next set. */
-    List<MemberSet> keptSets() {
+    List<MemberSet> retainedSets() {
         List<MemberSet> sets = new ArrayList<>(earlier);
         sets.add(set);
         return sets.subList(Math.max(0, sets.size() - KEPT), sets.size());
@@ -163,27 +163,27 @@ public record Membership(
     public Membership afterQuiet(long blocks) {
         Membership reached = this;
         for (long i = 0; i < blocks && !reached.waiting.isEmpty(); i++) {
-            reached = reached.advanced();
+            reached = reached.applyNextQueued();
         }
         return reached;
     }
 
     /** Applies the first queued change that may take effect. */
-    private Membership advanced() {
+    private Membership applyNextQueued() {
         for (MembershipChange change : waiting) {
             switch (change) {
                 case MembershipChange.Join join -> {
                     if (!set.contains(join.key()) && set.size() < Rewards.MAX_MASTERNODES) {
-                        return joined(join);
+                        return applyJoin(join);
                     }
                 }
                 case MembershipChange.Leave leave -> {
-                    Optional<MembershipChange.Join> again = again(leave.key());
+                    Optional<MembershipChange.Join> again = queuedJoin(leave.key());
                     if (again.isPresent()) {
-                        return renewed(leave, again.get());
+                        return applyRejoin(leave, again.get());
                     }
                     if (set.size() > LEAST) {
-                        return left(leave);
+                        return applyLeave(leave);
                     }
                 }
             }
@@ -191,7 +191,7 @@ public record Membership(
         return this;
     }
 
-    private Optional<MembershipChange.Join> again(PublicKey key) {
+    private Optional<MembershipChange.Join> queuedJoin(PublicKey key) {
         return waiting.stream()
                 .filter(change -> change.key().equals(key))
                 .flatMap(change ->
@@ -201,16 +201,16 @@ public record Membership(
                 .findFirst();
     }
 
-    private Membership joined(MembershipChange.Join join) {
+    private Membership applyJoin(MembershipChange.Join join) {
         return next(with(join.member()), List.of(join), depositsWith(join));
     }
 
-    private Membership left(MembershipChange.Leave leave) {
+    private Membership applyLeave(MembershipChange.Leave leave) {
         return next(without(leave.key()), List.of(leave), depositsWithout(leave.key()));
     }
 
     /** Re-registers a masternode with another tier or address. The voters and the set number stay the same. */
-    private Membership renewed(MembershipChange.Leave leave, MembershipChange.Join join) {
+    private Membership applyRejoin(MembershipChange.Leave leave, MembershipChange.Join join) {
         List<Member> members = without(leave.key());
         members.add(join.member());
         return new Membership(
@@ -226,7 +226,11 @@ public record Membership(
             List<MembershipChange> done,
             SortedMap<OutPoint, PublicKey> nextDeposits) {
         return new Membership(
-                number + 1, new MemberSet(members), keptSets(), waitingWithout(done), nextDeposits);
+                number + 1,
+                new MemberSet(members),
+                retainedSets(),
+                waitingWithout(done),
+                nextDeposits);
     }
 
     private List<Member> with(Member member) {

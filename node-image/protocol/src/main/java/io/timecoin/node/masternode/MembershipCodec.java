@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /** Serializes a {@link Membership} with the encoding of protocol.md, Types. */
 public final class MembershipCodec {
-    private static final int LEAST_TEXT_BYTES = Long.BYTES;
+    private static final int MIN_TEXT_BYTES = Long.BYTES;
 
     private MembershipCodec() {}
 
@@ -64,7 +64,7 @@ public final class MembershipCodec {
         BincodeReader in = new BincodeReader(image);
         long number = in.u64();
         MemberSet set = readSet(in);
-        List<MemberSet> earlier = in.list(LEAST_TEXT_BYTES, () -> readSet(in));
+        List<MemberSet> earlier = in.list(MIN_TEXT_BYTES, () -> readSet(in));
         List<MembershipChange> waiting = in.list(1 + PublicKey.LENGTH, () -> readChange(in));
         SortedMap<OutPoint, PublicKey> deposits = new TreeMap<>();
         in.list(PublicKey.LENGTH, () -> deposits.put(readOutPoint(in), readKey(in)) == null);

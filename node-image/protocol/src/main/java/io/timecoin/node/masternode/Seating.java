@@ -44,7 +44,7 @@ final class Seating {
     }
 
     /** Applies an admissible motion. */
-    void carry(Motion motion) {
+    void applyMotion(Motion motion) {
         PublicKey key = motion.key();
         switch (motion.kind()) {
             case SEAT -> {
@@ -116,7 +116,7 @@ final class Seating {
     }
 
     /** Deregisters every voter except these. */
-    void keepVoters(Set<PublicKey> kept) {
+    void retainVoters(Set<PublicKey> kept) {
         voters.stream().filter(key -> !kept.contains(key)).toList().forEach(this::deregister);
     }
 
@@ -132,7 +132,7 @@ final class Seating {
 
     /** The result under the next set number. */
     Membership newSet() {
-        return build(before.number() + 1, before.keptSets());
+        return build(before.number() + 1, before.retainedSets());
     }
 
     private Membership build(long number, List<MemberSet> earlier) {

@@ -21,7 +21,7 @@ public final class TextDecoder {
             this(charset, markLength, List.of(beginning));
         }
 
-        boolean begins(byte[] text) {
+        boolean matches(byte[] text) {
             if (text.length < beginning.size()) {
                 return false;
             }
@@ -59,7 +59,10 @@ public final class TextDecoder {
      */
     public static String decode(byte[] content) {
         Encoding encoding =
-                ENCODINGS.stream().filter(known -> known.begins(content)).findFirst().orElseThrow();
+                ENCODINGS.stream()
+                        .filter(known -> known.matches(content))
+                        .findFirst()
+                        .orElseThrow();
         ByteBuffer in = ByteBuffer.wrap(content);
         in.position(encoding.markLength());
         CharBuffer out = CharBuffer.allocate(in.remaining());

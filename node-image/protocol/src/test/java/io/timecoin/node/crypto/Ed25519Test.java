@@ -45,7 +45,7 @@ class Ed25519Test {
     @Test
     void aKeyThatWasReadBeforeHoldsForItsOwnSignaturesAlone() {
         List<Signer> signers =
-                IntStream.range(0, Ed25519.KEPT_KEYS + 10)
+                IntStream.range(0, Ed25519.CACHED_KEYS + 10)
                         .mapToObj(number ->
                                 ed25519.signer(Sha256.hash(Bytes.utf8("key " + number)).bytes()))
                         .toList();

@@ -3,8 +3,8 @@ package io.timecoin.console.chart;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.timecoin.console.network.Look;
-import io.timecoin.console.network.Looks;
+import io.timecoin.console.network.NetworkSnapshot;
+import io.timecoin.console.network.SnapshotCache;
 import io.timecoin.operator.platform.MetricsText;
 import io.timecoin.operator.platform.NodeClient;
 import java.io.IOException;
@@ -26,18 +26,18 @@ public final class SampleHistory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SampleHistory.class);
 
     private static final Duration INTERVAL = Duration.ofMinutes(1);
-    private static final int DAY = 24 * 60;
+    private static final int MAX_SAMPLES = 24 * 60;
 
-    private final Looks looks;
+    private final SnapshotCache snapshots;
     private final NodeClient client;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("console-history").factory());
 
-    public SampleHistory(Looks looks, Clock clock) {
+    public SampleHistory(SnapshotCache snapshots, Clock clock) {
 
-        this.looks = looks;
+        this.snapshots = snapshots;
         this.client = new NodeClient(clock);
     }
 
@@ -49,7 +49,7 @@ public final class SampleHistory implements AutoCloseable {
     /** A failed sample leaves a gap in the charts. */
     private void sample() {
         try {
-            take();
+            takeSample();
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
@@ -58,24 +58,24 @@ public final class SampleHistory implements AutoCloseable {
     }
 
     /** Takes one sample, if any masternode responds. */
-    void take() throws InterruptedException {
-        Look look = looks.now();
+    void takeSample() throws InterruptedException {
+        NetworkSnapshot snapshot = snapshots.get();
         List<MetricsText> meters = new ArrayList<>();
-        for (Look.Node node : look.nodes()) {
-            meters(node).ifPresent(meters::add);
+        for (NetworkSnapshot.Node node : snapshot.nodes()) {
+            scrape(node).ifPresent(meters::add);
         }
         if (!meters.isEmpty()) {
             add(
                     new Sample(
-                            look.at(),
-                            most(meters, "time_node_height"),
-                            look.best()
-                                    .flatMap(Look.Node::status)
+                            snapshot.at(),
+                            max(meters, "time_node_height"),
+                            snapshot.highestNode()
+                                    .flatMap(NetworkSnapshot.Node::status)
                                     .map(status -> status.chain().missedSlots())
                                     .orElse(0L),
-                            most(meters, "time_node_transactions_total{fate=\"finalized\"}"),
-                            most(meters, "time_node_transactions_pending"),
-                            most(meters, "time_node_resident_memory_bytes"),
+                            max(meters, "time_node_transactions_total{fate=\"finalized\"}"),
+                            max(meters, "time_node_transactions_pending"),
+                            max(meters, "time_node_resident_memory_bytes"),
                             (long) sum(meters, "time_node_data_bytes"),
                             (long) sum(meters, "time_node_finality_seconds_count"),
                             sum(meters, "time_node_finality_seconds_sum")));
@@ -83,7 +83,7 @@ public final class SampleHistory implements AutoCloseable {
     }
 
     /** Scrapes a node's metrics; empty if it does not respond in time. */
-    private Optional<MetricsText> meters(Look.Node node) throws InterruptedException {
+    private Optional<MetricsText> scrape(NetworkSnapshot.Node node) throws InterruptedException {
         try {
             return node.answers()
                     ? Optional.of(new MetricsText(client.text(node.access().uri(), "/metrics")))
@@ -93,7 +93,7 @@ public final class SampleHistory implements AutoCloseable {
         }
     }
 
-    private static long most(List<MetricsText> nodes, String meter) {
+    private static long max(List<MetricsText> nodes, String meter) {
         return nodes.stream().mapToLong(node -> Math.round(node.value(meter))).max().orElse(0);
     }
 
@@ -103,7 +103,7 @@ public final class SampleHistory implements AutoCloseable {
 
     private synchronized void add(Sample sample) {
         samples.addLast(sample);
-        if (samples.size() > DAY) {
+        if (samples.size() > MAX_SAMPLES) {
             samples.removeFirst();
         }
     }

@@ -14,23 +14,23 @@ import java.util.concurrent.Semaphore;
 /** Streams the content of a page as server-sent events whenever it changes, until the browser disconnects. */
 final class EventStreams {
     /** The most concurrent streams; each polls once a second. */
-    private static final int MOST = 50;
+    private static final int MAX_STREAMS = 50;
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** Unchanged polls after which a keep-alive is sent, because only a write detects a disconnected browser. */
-    private static final int QUIET = 15;
+    private static final int KEEP_ALIVE_POLLS = 15;
 
-    private final Site site;
-    private final Turns turns;
-    private final Semaphore room = new Semaphore(MOST);
+    private final ConsoleHandler handler;
+    private final RequestLimiter limiter;
+    private final Semaphore room = new Semaphore(MAX_STREAMS);
 
-    EventStreams(Site site, Turns turns) {
-        this.turns = turns;
-        this.site = site;
+    EventStreams(ConsoleHandler handler, RequestLimiter limiter) {
+        this.limiter = limiter;
+        this.handler = handler;
     }
 
-    void follow(HttpExchange exchange, PageRequest question)
+    void stream(HttpExchange exchange, PageRequest question)
             throws IOException, InterruptedException {
         if (!room.tryAcquire()) {
             exchange.getResponseHeaders().set("Retry-After", "10");
@@ -53,8 +53,8 @@ final class EventStreams {
             throws IOException, InterruptedException {
         Sent sent = new Sent(Optional.empty(), 0);
         while (!Thread.currentThread().isInterrupted()) {
-            sent = sendNews(out, question, sent);
-            turns.pause(PAUSE);
+            sent = sendIfChanged(out, question, sent);
+            limiter.pause(POLL_INTERVAL);
         }
     }
 
@@ -66,17 +66,18 @@ final class EventStreams {
      */
     private record Sent(Optional<Hash> content, int quiet) {}
 
-    private Sent sendNews(OutputStream out, PageRequest question, Sent before)
+    private Sent sendIfChanged(OutputStream out, PageRequest question, Sent before)
             throws IOException, InterruptedException {
         String content =
-                turns.work(() -> site.get(question)) instanceof Answer.Json(_, var body)
+                limiter.runUntimed(() -> handler.get(question))
+                                instanceof ConsoleResponse.Json(_, var body)
                         ? body.toString()
                         : "{}";
         Optional<Hash> hash = Optional.of(Sha256.hash(Bytes.utf8(content)));
         int quiet = hash.equals(before.content()) ? before.quiet() + 1 : 0;
-        if (quiet % QUIET == 0) {
+        if (quiet % KEEP_ALIVE_POLLS == 0) {
             String event = quiet == 0 ? "data: " + content + "\n\n" : ":\n\n";
-            turns.write(out, event.getBytes(StandardCharsets.UTF_8));
+            limiter.write(out, event.getBytes(StandardCharsets.UTF_8));
         }
         return new Sent(hash, quiet);
     }

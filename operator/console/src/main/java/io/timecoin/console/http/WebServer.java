@@ -26,7 +26,7 @@ public final class WebServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
 
     /** The size in bytes below which compression costs more than it saves. */
-    private static final int WORTH_PACKING = 1_024;
+    private static final int MIN_GZIP_BYTES = 1_024;
 
     /** The limit on the total length of the header values, which an event stream retains; the default of nginx. */
     private static final int MAX_HEADERS = 32 * 1_024;
@@ -41,17 +41,21 @@ public final class WebServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService workers;
-    private final Site site;
-    private final Guard guard;
-    private final Turns turns = Turns.start();
+    private final ConsoleHandler handler;
+    private final RequestAuthorizer authorizer;
+    private final RequestLimiter limiter = RequestLimiter.start();
     private final EventStreams streams;
 
-    private WebServer(HttpServer server, ExecutorService workers, Site site, Guard guard) {
+    private WebServer(
+            HttpServer server,
+            ExecutorService workers,
+            ConsoleHandler handler,
+            RequestAuthorizer authorizer) {
         this.server = server;
         this.workers = workers;
-        this.site = site;
-        this.guard = guard;
-        this.streams = new EventStreams(site, turns);
+        this.handler = handler;
+        this.authorizer = authorizer;
+        this.streams = new EventStreams(handler, limiter);
     }
 
     /**
@@ -62,13 +66,15 @@ public final class WebServer implements AutoCloseable {
      * @throws IOException if the port cannot be bound
      */
     public static WebServer start(
-            InetSocketAddress address, Set<String> hosts, Site site, String key)
+            InetSocketAddress address, Set<String> hosts, ConsoleHandler handler, String key)
             throws IOException {
         HttpServer listening = HttpServer.create(address, 0);
         ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
         WebServer server =
-                new WebServer(listening, workers, site, new Guard(key, Set.copyOf(hosts)));
-        listening.setExecutor(exchange -> workers.execute(() -> server.turns.take(exchange)));
+                new WebServer(
+                        listening, workers, handler, new RequestAuthorizer(key, Set.copyOf(hosts)));
+        listening.setExecutor(
+                exchange -> workers.execute(() -> server.limiter.runWithPermit(exchange)));
         listening.createContext("/", server::serve);
         listening.start();
         return server;
@@ -81,25 +87,27 @@ public final class WebServer implements AutoCloseable {
 
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
-            answer(exchange);
+            dispatch(exchange);
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             LOG.error("internal error while serving {}", exchange.getRequestURI(), e);
-            send(exchange, Answer.error(500, "internal error: see the console's log"));
+            send(exchange, ConsoleResponse.error(500, "internal error: see the console's log"));
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException, InterruptedException {
+    private void dispatch(HttpExchange exchange) throws IOException, InterruptedException {
         Headers headers = exchange.getRequestHeaders();
         if (headers.values().stream().flatMap(List::stream).mapToInt(String::length).sum()
                 > MAX_HEADERS) {
             send(
                     exchange,
-                    Answer.error(431, "the headers are longer than " + MAX_HEADERS + " bytes"));
+                    ConsoleResponse.error(
+                            431, "the headers are longer than " + MAX_HEADERS + " bytes"));
             return;
         }
-        Optional<Answer> refusal = guard.refusal(exchange.getRequestMethod(), headers);
+        Optional<ConsoleResponse> refusal =
+                authorizer.refusal(exchange.getRequestMethod(), headers);
         if (refusal.isPresent()) {
             send(exchange, refusal.get());
             return;
@@ -107,15 +115,15 @@ public final class WebServer implements AutoCloseable {
         PageRequest question = PageRequest.of(exchange.getRequestURI());
         String accepted = Objects.requireNonNullElse(headers.getFirst("Accept"), "");
         if (exchange.getRequestMethod().equals("POST")) {
-            send(exchange, turns.work(() -> site.post(question)));
+            send(exchange, limiter.runUntimed(() -> handler.post(question)));
         } else if (question.part(0).equals(FILES)) {
             file(exchange, String.join("/", question.path().subList(1, question.path().size())));
         } else if (accepted.contains("text/event-stream")) {
-            streams.follow(exchange, question);
+            streams.stream(exchange, question);
         } else if (accepted.contains("text/html")) {
             page(exchange, question);
         } else {
-            send(exchange, turns.work(() -> site.get(question)));
+            send(exchange, limiter.runUntimed(() -> handler.get(question)));
         }
     }
 
@@ -123,31 +131,32 @@ public final class WebServer implements AutoCloseable {
     private void page(HttpExchange exchange, PageRequest question)
             throws IOException, InterruptedException {
         if (question.part(0).equals("search")
-                && turns.work(() -> site.get(question)) instanceof Answer.Elsewhere elsewhere) {
+                && limiter.runUntimed(() -> handler.get(question))
+                        instanceof ConsoleResponse.Redirect elsewhere) {
             send(exchange, elsewhere);
         } else {
-            file(exchange, WebFiles.SHELL);
+            file(exchange, StaticFiles.SHELL);
         }
     }
 
     private void file(HttpExchange exchange, String name) throws IOException {
-        Optional<byte[]> content = WebFiles.content(name);
+        Optional<byte[]> content = StaticFiles.content(name);
         if (content.isPresent()) {
-            send(exchange, 200, WebFiles.type(name).orElseThrow(), content.get());
+            send(exchange, 200, StaticFiles.type(name).orElseThrow(), content.get());
         } else {
-            send(exchange, Answer.error(404, "there is no file " + name));
+            send(exchange, ConsoleResponse.error(404, "there is no file " + name));
         }
     }
 
-    private void send(HttpExchange exchange, Answer answer) throws IOException {
+    private void send(HttpExchange exchange, ConsoleResponse answer) throws IOException {
         switch (answer) {
-            case Answer.Json(int status, var body) ->
+            case ConsoleResponse.Json(int status, var body) ->
                     send(
                             exchange,
                             status,
                             "application/json",
                             (body.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8));
-            case Answer.Elsewhere(String location) -> {
+            case ConsoleResponse.Redirect(String location) -> {
                 exchange.getResponseHeaders().set("Location", location);
                 exchange.sendResponseHeaders(303, -1);
             }
@@ -167,19 +176,19 @@ public final class WebServer implements AutoCloseable {
         String packings =
                 Objects.requireNonNullElse(
                         exchange.getRequestHeaders().getFirst("Accept-Encoding"), "");
-        if (packings.contains("gzip") && content.length >= WORTH_PACKING) {
+        if (packings.contains("gzip") && content.length >= MIN_GZIP_BYTES) {
             headers.set("Content-Encoding", "gzip");
-            body = packed(content);
+            body = gzip(content);
         }
         if (exchange.getRequestMethod().equals("HEAD")) {
             exchange.sendResponseHeaders(status, -1);
             return;
         }
         exchange.sendResponseHeaders(status, body.length);
-        turns.write(exchange.getResponseBody(), body);
+        limiter.write(exchange.getResponseBody(), body);
     }
 
-    private static byte[] packed(byte[] content) throws IOException {
+    private static byte[] gzip(byte[] content) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream packing = new GZIPOutputStream(packed)) {
             packing.write(content);
@@ -192,6 +201,6 @@ public final class WebServer implements AutoCloseable {
     public void close() {
         server.stop(0);
         workers.shutdownNow();
-        turns.close();
+        limiter.close();
     }
 }

@@ -8,7 +8,7 @@ public enum NetworkChange {
     /** Pauses the rollout, so that no further wave begins. */
     PAUSE("pause"),
     /** Resumes a paused rollout. */
-    GO_ON("go-on"),
+    RESUME("go-on"),
     /** Promotes a rollout that is held at its canaries. */
     PROMOTE("promote"),
     /** Rolls back the last image change. */

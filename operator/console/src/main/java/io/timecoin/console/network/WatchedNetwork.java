@@ -9,7 +9,7 @@ import java.util.SortedMap;
 /** Gives the console access to a network on its platform. Each call reads the current state. */
 public interface WatchedNetwork {
     /** Returns the resource, with its latest status. */
-    TimeNetwork seen();
+    TimeNetwork resource();
 
     /** Returns the events as lines of {@code <time> <reason>: <message>}, oldest first. */
     List<String> events();

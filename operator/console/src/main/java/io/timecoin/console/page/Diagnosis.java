@@ -45,7 +45,7 @@ record Diagnosis(String sentence, String advice) {
                     "No masternode answers, so the state of the chain is unknown.",
                     "Check that the masternodes run and that the operator can reach their RPC ports.");
         }
-        int lacking = -Wellbeing.beyondQuorum(status);
+        int lacking = -HealthSummary.beyondQuorum(status);
         return new Diagnosis(
                 "The chain has halted.",
                 lacking > 0
@@ -105,7 +105,7 @@ record Diagnosis(String sentence, String advice) {
         return Optional.of(
                         new Diagnosis(
                                 "Blocks and payments continue, but masternodes are down.",
-                                "Bring them back. " + Wellbeing.tolerance(status)))
+                                "Bring them back. " + HealthSummary.describeTolerance(status)))
                 .filter(_ -> "MasternodesDown".equals(degraded.getReason()));
     }
 

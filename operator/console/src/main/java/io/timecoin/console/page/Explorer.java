@@ -11,9 +11,9 @@ import io.timecoin.api.Results.BlockSummary;
 import io.timecoin.api.Results.HistoryEntry;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
-import io.timecoin.console.http.Answer;
+import io.timecoin.console.http.ConsoleResponse;
 import io.timecoin.console.http.PageRequest;
-import io.timecoin.console.network.Look;
+import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Bincode;
@@ -39,7 +39,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Builds the explorer pages (blocks, transactions, addresses, masternodes) from the node with the highest block. */
-record Explorer(Look look, RpcClient node) {
+record Explorer(NetworkSnapshot snapshot, RpcClient node) {
     /** The JSON-RPC code with which a node refuses a malformed id or address. */
     private static final int INVALID_PARAMETER = -32_602;
 
@@ -59,7 +59,7 @@ record Explorer(Look look, RpcClient node) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /** Lists blocks in descending order, from the head or from below the height {@code below}. */
-    Answer blocks(PageRequest question) throws RpcException, InterruptedException {
+    ConsoleResponse blocks(PageRequest question) throws RpcException, InterruptedException {
         long head = node.call(Calls.blockCount());
         long below =
                 Math.min(question.value("below").map(Explorer::number).orElse(head + 1), head + 1);
@@ -80,11 +80,11 @@ record Explorer(Look look, RpcClient node) {
         if (below <= head) {
             json.put("newer", "/blocks?below=" + Math.min(below + BLOCKS, head + 1));
         }
-        return Answer.of(json);
+        return ConsoleResponse.of(json);
     }
 
     /** Shows a block, its signers, and a page of its transactions. */
-    Answer block(PageRequest question) throws RpcException, InterruptedException {
+    ConsoleResponse block(PageRequest question) throws RpcException, InterruptedException {
         String id = question.part(1);
         Call<BlockSummary> call = isHeight(id) ? Calls.block(number(id)) : Calls.block(hash(id));
         ObjectNode block = (ObjectNode) node.call(call.asJson());
@@ -101,12 +101,12 @@ record Explorer(Look look, RpcClient node) {
         if (from + shown.size() < all.size()) {
             json.put("more", "/blocks/%d?from=%d".formatted(height, from + shown.size()));
         }
-        return Answer.of(json);
+        return ConsoleResponse.of(json);
     }
 
     /** Lists the signers, and the current voters that did not sign. */
     private ObjectNode signers(List<PublicKey> voters) {
-        Map<String, String> names = look.names();
+        Map<String, String> names = snapshot.names();
         TreeSet<String> missing = new TreeSet<>(names.values());
         ObjectNode json = JSON.objectNode();
         ArrayNode signed = json.putArray("signedBy");
@@ -121,7 +121,7 @@ record Explorer(Look look, RpcClient node) {
         return json;
     }
 
-    Answer transaction(String id) throws RpcException, InterruptedException {
+    ConsoleResponse transaction(String id) throws RpcException, InterruptedException {
         Hash txid = hash(id);
         ObjectNode transaction = (ObjectNode) node.call(Calls.transaction(txid).asJson());
         Transaction decoded =
@@ -135,7 +135,7 @@ record Explorer(Look look, RpcClient node) {
         json.set("transaction", transaction);
         node.find(Calls.finalityProof(txid))
                 .ifPresent(proof -> json.set("certificate", signers(proof.voters())));
-        return Answer.of(json);
+        return ConsoleResponse.of(json);
     }
 
     /** Returns the fee; empty for a coinbase, and if the parent transactions are pruned or too many to fetch. */
@@ -179,7 +179,7 @@ record Explorer(Look look, RpcClient node) {
     }
 
     /** Shows an address's balance and a page of its history. */
-    Answer address(PageRequest question) throws RpcException, InterruptedException {
+    ConsoleResponse address(PageRequest question) throws RpcException, InterruptedException {
         Address address = parse(question.part(1), Address::parse, "an address");
         List<HistoryEntry> history =
                 node.call(history(address, question.value("before").orElse("")));
@@ -199,7 +199,7 @@ record Explorer(Look look, RpcClient node) {
             String last = history.getLast().txid().toHex();
             json.put("older", "/addresses/%s?before=%s".formatted(address, last));
         }
-        return Answer.of(json);
+        return ConsoleResponse.of(json);
     }
 
     private static Call<List<HistoryEntry>> history(Address address, String before)
@@ -214,15 +214,16 @@ record Explorer(Look look, RpcClient node) {
     }
 
     /** Shows a masternode's registration and its own status. */
-    Answer masternode(String name) throws RpcException, InterruptedException {
+    ConsoleResponse masternode(String name) throws RpcException, InterruptedException {
         Optional<JsonNode> registered =
                 node.call(Calls.masternodes()).stream()
                         .filter(one -> one.path("address").asText().equals(name))
                         .findFirst();
-        Optional<Look.Node> own =
-                look.nodes().stream().filter(one -> one.name().equals(name)).findFirst();
+        Optional<NetworkSnapshot.Node> own =
+                snapshot.nodes().stream().filter(one -> one.name().equals(name)).findFirst();
         if (registered.isEmpty() && own.isEmpty()) {
-            return Answer.error(404, "there is no masternode \"" + name + "\" in this network");
+            return ConsoleResponse.error(
+                    404, "there is no masternode \"" + name + "\" in this network");
         }
         ObjectNode json = JSON.objectNode().put("name", name);
         registered.ifPresent(found -> json.set("registered", found));
@@ -230,26 +231,26 @@ record Explorer(Look look, RpcClient node) {
             json.put("silence", found.silence());
             json.set("status", found.status().map(StatusCodec::toTree).orElseGet(JSON::objectNode));
         });
-        return Answer.of(json);
+        return ConsoleResponse.of(json);
     }
 
     /** Redirects to the page for a height, block hash, transaction ID, address or masternode name. */
-    Answer search(String text) throws RpcException, InterruptedException {
+    ConsoleResponse search(String text) throws RpcException, InterruptedException {
         String wanted = text.strip();
         String id = wanted.toLowerCase(Locale.ROOT);
-        if (look.names().containsValue(wanted)) {
-            return new Answer.Elsewhere("/masternodes/" + wanted);
+        if (snapshot.names().containsValue(wanted)) {
+            return new ConsoleResponse.Redirect("/masternodes/" + wanted);
         }
         if (ADDRESS.matcher(wanted).matches()) {
-            return new Answer.Elsewhere("/addresses/" + wanted);
+            return new ConsoleResponse.Redirect("/addresses/" + wanted);
         }
         if (isHeight(wanted) || (isHash(id) && node.find(Calls.block(hash(id))).isPresent())) {
-            return new Answer.Elsewhere("/blocks/" + id);
+            return new ConsoleResponse.Redirect("/blocks/" + id);
         }
         if (isHash(id) && node.find(Calls.transaction(hash(id)).asJson()).isPresent()) {
-            return new Answer.Elsewhere("/transactions/" + id);
+            return new ConsoleResponse.Redirect("/transactions/" + id);
         }
-        return Answer.error(
+        return ConsoleResponse.error(
                 404,
                 "nothing matches \"%s\": search for a height, the hash of a block, the id of a transaction, an address or a masternode"
                         .formatted(wanted));

@@ -2,14 +2,14 @@ package io.timecoin.console.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.timecoin.console.network.Look;
+import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.gates.GateName;
-import io.timecoin.operator.rollout.pass.Promotions;
+import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -21,29 +21,29 @@ final class RolloutPage {
     /** The number of events shown: roughly the last ten rollouts of a small network. */
     private static final int EVENTS = 100;
 
-    private final Look look;
+    private final NetworkSnapshot snapshot;
 
-    private RolloutPage(Look look) {
-        this.look = look;
+    private RolloutPage(NetworkSnapshot snapshot) {
+        this.snapshot = snapshot;
     }
 
-    static ObjectNode of(Look look) {
-        return new RolloutPage(look).json();
+    static ObjectNode of(NetworkSnapshot snapshot) {
+        return new RolloutPage(snapshot).json();
     }
 
     private ObjectNode json() {
-        ObjectNode json = Overview.header(look);
-        Optional<RolloutStatus> rollout = Optional.ofNullable(look.status().rollout());
+        ObjectNode json = OverviewPage.header(snapshot);
+        Optional<RolloutStatus> rollout = Optional.ofNullable(snapshot.status().rollout());
         json.put("goesOn", rollout.filter(one -> one.completedAt() == null).isPresent());
         json.put("held", rollout.flatMap(Promotions::hold).isPresent());
         ArrayNode masternodes = json.putArray("masternodes");
         ArrayNode gates = json.putArray("gates");
         rollout.ifPresent(known -> {
-            look.nodes()
+            snapshot.nodes()
                     .forEach(node -> masternodes.add(masternode(node, known, gates.objectNode())));
             gates(known, gates);
         });
-        List<String> events = look.events();
+        List<String> events = snapshot.events();
         ArrayNode told = json.putArray("events");
         Collections.unmodifiableList(
                         events.subList(Math.max(0, events.size() - EVENTS), events.size()))
@@ -52,9 +52,10 @@ final class RolloutPage {
         return json;
     }
 
-    private ObjectNode masternode(Look.Node node, RolloutStatus rollout, ObjectNode json) {
+    private ObjectNode masternode(
+            NetworkSnapshot.Node node, RolloutStatus rollout, ObjectNode json) {
         Optional<MemberStatus> member =
-                look.status().members().stream()
+                snapshot.status().members().stream()
                         .filter(one -> one.pod().equals(node.name()))
                         .findFirst();
         boolean hasIt =
@@ -65,10 +66,10 @@ final class RolloutPage {
                 .put("version", node.status().map(NodeStatus::version).orElse(""))
                 .put("height", node.height())
                 .put("state", state(node.name(), rollout, hasIt));
-        if (names(failure, node.name())) {
+        if (mentions(failure, node.name())) {
             json.put("failure", failure);
         }
-        if (names(waitingFor, node.name())) {
+        if (mentions(waitingFor, node.name())) {
             json.put("waitingFor", waitingFor);
         }
         return json;
@@ -87,7 +88,7 @@ final class RolloutPage {
     }
 
     /** Whether a message mentions a masternode. */
-    private static boolean names(String sentence, String masternode) {
+    private static boolean mentions(String sentence, String masternode) {
         return Pattern.compile("(?<![\\w-])" + Pattern.quote(masternode) + "(?![\\w-])")
                 .matcher(sentence)
                 .find();

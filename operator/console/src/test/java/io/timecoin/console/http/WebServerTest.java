@@ -48,12 +48,16 @@ class WebServerTest {
 
     @Test
     void unfinishedRequestLosesItsConnectionWhenOthersWait() throws Exception {
-        for (int turn = 0; turn < Turns.AT_ONCE; turn++) {
+        for (int turn = 0; turn < RequestLimiter.MAX_CONCURRENT; turn++) {
             send(HEAD + "Content-Length: 9\r\n\r\n");
         }
-        assertThat(pagesBuilt.tryAcquire(Turns.AT_ONCE, GIVE_UP_MILLIS, TimeUnit.MILLISECONDS))
+        assertThat(
+                        pagesBuilt.tryAcquire(
+                                RequestLimiter.MAX_CONCURRENT,
+                                GIVE_UP_MILLIS,
+                                TimeUnit.MILLISECONDS))
                 .isTrue();
-        for (int turn = 0; turn < 2 * Turns.AT_ONCE; turn++) {
+        for (int turn = 0; turn < 2 * RequestLimiter.MAX_CONCURRENT; turn++) {
             send(HEAD + "X-Unfinished: ");
         }
 
@@ -65,7 +69,7 @@ class WebServerTest {
 
     @Test
     void eventStreamsHoldNoTurnBetweenTheirEvents() throws Exception {
-        for (int stream = 0; stream <= Turns.AT_ONCE; stream++) {
+        for (int stream = 0; stream <= RequestLimiter.MAX_CONCURRENT; stream++) {
             Socket client = send(HEAD + "Accept: text/event-stream\r\n\r\n");
             assertThat(client.getInputStream().readNBytes(12))
                     .asString(UTF_8)
@@ -104,15 +108,15 @@ class WebServerTest {
         return new String(client.getInputStream().readAllBytes(), UTF_8);
     }
 
-    private final class OnePage implements Site {
+    private final class OnePage implements ConsoleHandler {
         @Override
-        public Answer get(PageRequest question) {
+        public ConsoleResponse get(PageRequest question) {
             pagesBuilt.release();
-            return new Answer.Json(200, JsonNodeFactory.instance.objectNode());
+            return new ConsoleResponse.Json(200, JsonNodeFactory.instance.objectNode());
         }
 
         @Override
-        public Answer post(PageRequest question) {
+        public ConsoleResponse post(PageRequest question) {
             return get(question);
         }
     }

@@ -15,11 +15,11 @@ import io.timecoin.operator.controller.resources.NodeEnvironment;
 import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.controller.storage.Retention;
 import io.timecoin.operator.controller.storage.StorageClasses;
-import io.timecoin.operator.controller.storage.VolumeGrowth;
+import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,11 +33,11 @@ record AuxiliaryResources(
         Applier applier,
         OperatorContext operator,
         TimeNetworkStatus stored,
-        Optional<Finding> reclaimRefusal) {
+        Optional<ConditionResult> reclaimRefusal) {
     /** Condition reasons that also emit a Warning event. */
-    private static final Set<String> NEEDS_A_PERSON =
+    private static final Set<String> WARNING_REASONS =
             Set.of(
-                    VolumeGrowth.REFUSED,
+                    VolumeExpansion.REFUSED,
                     VolumeLoss.LOST,
                     Retention.REFUSED,
                     NodeEnvironment.IGNORED,
@@ -46,56 +46,57 @@ record AuxiliaryResources(
                     FundingKey.LOST);
 
     /** Reconciles these resources with the spec and returns their conditions. */
-    List<Finding> tend(NetworkMembers identity, Revisions revisions, StorageClasses classes) {
-        List<Finding> findings = new ArrayList<>();
+    List<ConditionResult> reconcile(
+            NetworkMembers identity, Revisions revisions, StorageClasses classes) {
+        List<ConditionResult> findings = new ArrayList<>();
         VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
         volumes.markVolumes();
-        Finding growth = new VolumeGrowth(network, cluster, applier, classes).grow();
+        ConditionResult growth = new VolumeExpansion(network, cluster, applier, classes).expand();
         findings.add(volumes.find().or(this::reclaimRefusal).orElse(growth));
         NodeEnvironment.ignored(network).ifPresent(findings::add);
         Optional<RevisionContent> stable =
                 Optional.ofNullable(stored.stable())
                         .map(StableRevision::revision)
                         .flatMap(revisions::find);
-        report(backups().follow(stable)).ifPresent(findings::add);
+        report(backups().reconcile(stable)).ifPresent(findings::add);
         new ManagedConsole(network, cluster, applier, operator.ownImage())
-                .follow(identity.masternodes())
+                .reconcile(identity.masternodes())
                 .ifPresent(findings::add);
-        new FundingKey(network, cluster, applier).loss(identity).ifPresent(findings::add);
+        new FundingKey(network, cluster, applier).checkForLoss(identity).ifPresent(findings::add);
         placement().ifPresent(findings::add);
         return findings;
     }
 
     /** Returns the conditions that can be evaluated without writing anything. */
-    List<Finding> observe(NetworkMembers identity) {
+    List<ConditionResult> observe(NetworkMembers identity) {
         return Stream.of(
                         new VolumeLoss(network, cluster, applier).find().or(this::reclaimRefusal),
                         report(backups().observe()),
-                        new FundingKey(network, cluster, applier).loss(identity),
+                        new FundingKey(network, cluster, applier).checkForLoss(identity),
                         placement())
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     /** Whether a condition needs manual action, and therefore a Warning event. */
-    static boolean needsAPerson(Finding finding) {
-        return NEEDS_A_PERSON.contains(finding.reason());
+    static boolean needsManualAction(ConditionResult result) {
+        return WARNING_REASONS.contains(result.reason());
     }
 
     private ScheduledBackups backups() {
         return new ScheduledBackups(network, applier, stored, operator.clock().instant());
     }
 
-    private Optional<Finding> report(Optional<BackupHealth> backups) {
-        operator.metrics().showLastBackup(network, backups.flatMap(BackupHealth::lastSuccess));
-        return backups.map(BackupHealth::finding);
+    private Optional<ConditionResult> report(Optional<BackupHealth> backups) {
+        operator.metrics().exportLastBackup(network, backups.flatMap(BackupHealth::lastSuccess));
+        return backups.map(BackupHealth::result);
     }
 
-    private Optional<Finding> placement() {
+    private Optional<ConditionResult> placement() {
         Names names = new Names(network.getMetadata().getName());
         return Optional.ofNullable(stored.chain())
                 .flatMap(chain ->
                         Placement.of(names, cluster, operator.observer().hosts(), chain)
-                                .judge(new Quorum(Math.max(1, chain.members()))));
+                                .evaluate(new Quorum(Math.max(1, chain.members()))));
     }
 }

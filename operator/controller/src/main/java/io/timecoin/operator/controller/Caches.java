@@ -2,7 +2,7 @@ package io.timecoin.operator.controller;
 
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.operator.controller.membership.Attempt;
+import io.timecoin.operator.controller.membership.RegistrationAttempt;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.resources.NodeConfigFile;
 import io.timecoin.operator.controller.resources.RevisionContent;
@@ -27,7 +27,7 @@ record Caches(
         VersionCache<RevisionContent> revisions,
         VersionCache<RevisionContent> lastRevisions,
         VersionCache<NodeConfigFile> lastSettings,
-        VersionCache<Attempt> attempts,
+        VersionCache<RegistrationAttempt> attempts,
         FundingLeases leases) {
     Caches() {
         this(

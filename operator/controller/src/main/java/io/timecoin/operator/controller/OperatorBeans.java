@@ -10,15 +10,15 @@ import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.timecoin.operator.controller.console.OwnImage;
-import io.timecoin.operator.controller.metrics.ApiMeter;
+import io.timecoin.operator.controller.console.OperatorImageLookup;
+import io.timecoin.operator.controller.metrics.ApiRequestMetrics;
 import io.timecoin.operator.controller.metrics.OperatorMetrics;
-import io.timecoin.operator.controller.metrics.PassMeter;
+import io.timecoin.operator.controller.metrics.ReconcileMetrics;
 import io.timecoin.operator.controller.metrics.ResidentMemory;
 import io.timecoin.operator.controller.observe.Hosts;
 import io.timecoin.operator.controller.observe.NodeAddresses;
 import io.timecoin.operator.controller.observe.Observer;
-import io.timecoin.operator.controller.observe.PodRefusals;
+import io.timecoin.operator.controller.observe.PodCreationFailures;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.platform.kubernetes.TolerantJson;
 import jakarta.enterprise.context.Dependent;
@@ -55,7 +55,7 @@ final class OperatorBeans {
     private static final Duration RENEW_DEADLINE = Duration.ofSeconds(18);
 
     /** How often the leader renews the Lease (twice within the deadline) and a standby replica polls it. */
-    private static final Duration RENEWAL = Duration.ofSeconds(8);
+    private static final Duration RETRY_PERIOD = Duration.ofSeconds(8);
 
     /**
      * Replaces the extension's client, in order to count API requests. TLS uses a native provider, because each watch
@@ -69,7 +69,8 @@ final class OperatorBeans {
                 .withKubernetesSerialization(TolerantJson.serialization())
                 .withConfig(config)
                 .withHttpClientBuilderConsumer(http ->
-                        http.addOrReplaceInterceptor(ApiMeter.REQUESTS, new ApiMeter(registry)))
+                        http.addOrReplaceInterceptor(
+                                ApiRequestMetrics.REQUESTS, new ApiRequestMetrics(registry)))
                 .build();
     }
 
@@ -87,13 +88,13 @@ final class OperatorBeans {
                         nodes,
                         NodeAddresses.ofPods(),
                         new Hosts(client, clock),
-                        new PodRefusals(client),
+                        new PodCreationFailures(client),
                         clock),
                 nodes,
                 metrics,
                 new Caches(),
                 clock,
-                new OwnImage(client));
+                new OperatorImageLookup(client));
     }
 
     @Produces
@@ -116,7 +117,7 @@ final class OperatorBeans {
                 new Operator(settings ->
                         settings.withKubernetesClient(client)
                                 .withCloseClientOnStop(false)
-                                .withMetrics(new PassMeter(context.metrics()))
+                                .withMetrics(new ReconcileMetrics(context.metrics()))
                                 .withLeaderElectionConfiguration(leaderElection(client)));
         operator.register(
                 new TimeNetworkReconciler(context),
@@ -143,7 +144,7 @@ final class OperatorBeans {
                 .withLeaseNamespace(client.getNamespace())
                 .withLeaseDuration(LEASE_DURATION)
                 .withRenewDeadline(RENEW_DEADLINE)
-                .withRetryPeriod(RENEWAL)
+                .withRetryPeriod(RETRY_PERIOD)
                 .withIdentity(UUID.randomUUID().toString())
                 .build();
     }

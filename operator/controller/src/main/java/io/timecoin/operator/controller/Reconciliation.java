@@ -12,18 +12,18 @@ import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.console.ConsoleRequests;
-import io.timecoin.operator.controller.identity.GenesisOfOthers;
 import io.timecoin.operator.controller.identity.Identities;
+import io.timecoin.operator.controller.identity.JoinedGenesisFetcher;
 import io.timecoin.operator.controller.identity.KeySecrets;
 import io.timecoin.operator.controller.identity.NetworkMembers;
+import io.timecoin.operator.controller.jobs.BackupRestore;
 import io.timecoin.operator.controller.jobs.Repair;
-import io.timecoin.operator.controller.jobs.Restoration;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.Services;
-import io.timecoin.operator.controller.status.EventWriter;
+import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.controller.status.IncidentStatus;
-import io.timecoin.operator.controller.status.MeasuredStatus;
+import io.timecoin.operator.controller.status.ObservedStatus;
 import io.timecoin.operator.controller.status.RolloutCheckpoint;
 import io.timecoin.operator.controller.status.StatusWriter;
 import io.timecoin.operator.controller.storage.Retention;
@@ -34,9 +34,9 @@ import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
-import io.timecoin.operator.rollout.network.Observed;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,22 +61,22 @@ import java.util.Optional;
  */
 final class Reconciliation {
     /** Requeue delay after an incident, which needs manual action. */
-    static final Duration AFTER_INCIDENT = Duration.ofSeconds(10);
+    static final Duration INCIDENT_REQUEUE = Duration.ofSeconds(10);
 
     /**
      * An idle network's nodes are polled once per this many blocks; changes to Kubernetes objects trigger a reconcile
      * through watches.
      */
-    private static final int BLOCKS_AT_REST = 5;
+    private static final int IDLE_REQUEUE_BLOCKS = 5;
 
-    private static final Duration LEAST_AT_REST = Duration.ofSeconds(5);
-    private static final Duration MOST_AT_REST = Duration.ofSeconds(15);
+    private static final Duration MIN_IDLE_REQUEUE = Duration.ofSeconds(5);
+    private static final Duration MAX_IDLE_REQUEUE = Duration.ofSeconds(15);
 
     /** Requeue delay during a restore; Jobs are not watched. */
-    private static final Duration WHILE_RESTORING = Duration.ofSeconds(2);
+    private static final Duration RESTORE_REQUEUE = Duration.ofSeconds(2);
 
     /** Shortest requeue delay, which lets the informer caches catch up with the last write. */
-    private static final Duration AT_ONCE = Duration.ofMillis(50);
+    private static final Duration IMMEDIATE_REQUEUE = Duration.ofMillis(50);
 
     private final TimeNetwork network;
     private final Optional<String> specProblem;
@@ -85,13 +85,13 @@ final class Reconciliation {
     private final KubernetesClient client;
     private final Applier applier;
     private final StatusWriter status;
-    private final EventWriter events;
+    private final EventRecorder events;
     private final Identities identities;
     private final Revisions revisions;
     private final StorageClasses classes;
     private final RolloutCheckpoint checkpoint;
     private final Retention retention;
-    private final StatusReports reports;
+    private final StatusPublisher reports;
     private boolean hasObserved;
 
     Reconciliation(
@@ -103,7 +103,7 @@ final class Reconciliation {
         this.client = context.getClient();
         this.applier = new Applier(client, network, operator.caches().settled());
         this.status = new StatusWriter(network, context);
-        this.events = new EventWriter(client, network);
+        this.events = new EventRecorder(client, network);
         Caches caches = operator.caches();
         KeySecrets keys =
                 new KeySecrets(network, cluster, applier, new SecureRandom(), caches.keys());
@@ -112,19 +112,19 @@ final class Reconciliation {
         this.classes = new StorageClasses(client);
         this.checkpoint = new RolloutCheckpoint(network, cluster, applier);
         this.retention = new Retention(reading, cluster, client);
-        this.reports = new StatusReports(network, status, events, operator);
+        this.reports = new StatusPublisher(network, status, events, operator);
     }
 
     /** Runs the reconcile and returns the requeue delay. */
     Duration run() {
         try {
-            return follow();
+            return reconcile();
         } catch (IncidentException e) {
-            reports.report(e.incident(), measured());
-            return AFTER_INCIDENT;
+            reports.report(e.incident(), observedStatus());
+            return INCIDENT_REQUEUE;
         } catch (RuntimeException e) {
             try {
-                refresh();
+                publishObservedStatus();
             } catch (RuntimeException alsoFailed) {
                 e.addSuppressed(alsoFailed);
             }
@@ -132,25 +132,26 @@ final class Reconciliation {
         }
     }
 
-    private Duration follow() throws IncidentException {
+    private Duration reconcile() throws IncidentException {
         boolean isViewStale = retention.releaseIdentity();
         retention.applyToVolumes();
         if (specProblem.isPresent()) {
             throw new IncidentException(Incident.Reason.SPEC_UNREADABLE, specProblem.get());
         }
         if (isViewStale) {
-            return AT_ONCE;
+            return IMMEDIATE_REQUEUE;
         }
-        if (new ConsoleRequests(network, cluster, client).serve(operator.clock().instant())) {
-            return AT_ONCE;
+        if (new ConsoleRequests(network, cluster, client)
+                .processPending(operator.clock().instant())) {
+            return IMMEDIATE_REQUEUE;
         }
-        letGoWithNamespace();
+        handleNamespaceDeletion();
         awaitPredecessor();
         Optional<TimeNetworkStatus> recovered = checkpoint.recover(status.stored());
         if (recovered.isPresent() && !status.store(recovered.get())) {
-            return AT_ONCE;
+            return IMMEDIATE_REQUEUE;
         }
-        Optional<Restoration> restoration = Restoration.of(network, cluster, applier);
+        Optional<BackupRestore> restoration = BackupRestore.of(network, cluster, applier);
         if (restoration.isPresent()) {
             restoration.get().requireGenesis();
         }
@@ -160,19 +161,20 @@ final class Reconciliation {
         supporting.apply(identity);
         supporting.applyMonitor(client);
         revisions.repair(status.stored());
-        MasternodeSets sets = sets(identity);
-        sets.keepDesired();
+        StatefulSetManager sets = statefulSets(identity);
+        sets.storeDesiredRevision();
         Optional<String> restoring =
                 restoration.isPresent()
-                        ? restoration.get().follow(sets.planned(), operator.ownImage().get())
+                        ? restoration.get().reconcile(sets.planned(), operator.ownImage().get())
                         : Optional.empty();
         return restoring.isPresent()
-                ? awaitRestoration(restoring.get())
-                : rollOut(identity, sets, auxiliary().tend(identity, revisions, classes));
+                ? awaitRestore(restoring.get())
+                : reconcileMasternodes(
+                        identity, sets, auxiliary().reconcile(identity, revisions, classes));
     }
 
-    private MasternodeSets sets(NetworkMembers identity) {
-        return new MasternodeSets(
+    private StatefulSetManager statefulSets(NetworkMembers identity) {
+        return new StatefulSetManager(
                 network,
                 identity,
                 cluster,
@@ -197,20 +199,20 @@ final class Reconciliation {
                 operator.caches().leases());
     }
 
-    private Observed observe(NetworkMembers identity) {
+    private Observation observe(NetworkMembers identity) {
         return operator.observer()
                 .observe(
                         network,
                         identity.all(),
                         registrations(identity).enrolment(),
-                        sets(identity).alike(),
+                        statefulSets(identity).equivalentRevisions(),
                         cluster);
     }
 
-    private Duration awaitRestoration(String work) {
+    private Duration awaitRestore(String work) {
         Long generation = network.getMetadata().getGeneration();
         Condition waits =
-                new Finding("Ready", false, "Restoring", work)
+                new ConditionResult("Ready", false, "Restoring", work)
                         .condition(status.stored(), generation, operator.clock().instant());
         TimeNetworkStatus next =
                 TimeNetworkStatus.builder()
@@ -219,60 +221,64 @@ final class Reconciliation {
                         .conditions(List.of(waits))
                         .build();
         reports.publish(next);
-        return WHILE_RESTORING;
+        return RESTORE_REQUEUE;
     }
 
-    private Duration rollOut(NetworkMembers identity, MasternodeSets sets, List<Finding> findings)
+    private Duration reconcileMasternodes(
+            NetworkMembers identity, StatefulSetManager sets, List<ConditionResult> findings)
             throws IncidentException {
         if (network.getSpec().chain().join() != null && identity.genesis().isEmpty()) {
-            new GenesisOfOthers(network, applier)
-                    .keep(identity.chain(), operator.observer().running(network, cluster));
+            new JoinedGenesisFetcher(network, applier)
+                    .fetchAndStore(identity.chain(), operator.observer().running(network, cluster));
         }
-        Observed observed = observe(identity);
+        Observation observed = observe(identity);
         Instant now = operator.clock().instant();
         TimeNetworkStatus previous = status.stored();
-        TimeNetwork decided = decided(identity);
+        TimeNetwork decided = resolvedNetwork(identity);
         Decision decision = Rollout.decide(decided, observed, previous, now);
         Optional<RepairStatus> repair =
-                new Repair(network, cluster, applier).follow(previous, decision.status());
+                new Repair(network, cluster, applier).reconcile(previous, decision.status());
         TimeNetworkStatus next =
-                with(findings, decision.status(), now).toBuilder()
+                withConditions(findings, decision.status(), now).toBuilder()
                         .repair(repair.orElse(null))
                         .build();
-        boolean hadIncident = IncidentStatus.isIn(previous);
+        boolean hadIncident = IncidentStatus.hasIncident(previous);
         TimeNetworkStatus shown =
-                hadIncident ? reports.summarized(IncidentStatus.stillIn(previous, next)) : next;
-        operator.metrics().show(network, shown);
+                hadIncident ? reports.withKstatus(IncidentStatus.carryOver(previous, next)) : next;
+        operator.metrics().export(network, shown);
         hasObserved = true;
         if (!store(decision, shown, now)) {
-            return AT_ONCE;
+            return IMMEDIATE_REQUEUE;
         }
         operator.metrics().record(network, previous, decision, now);
-        decision.events().forEach(event -> events.tell(event, now));
+        decision.events().forEach(event -> events.emit(event, now));
         findings.stream()
-                .filter(AuxiliaryResources::needsAPerson)
-                .filter(finding -> finding.isNewIn(previous))
-                .forEach(finding -> events.tell(finding.reason(), finding.message(), true, now));
+                .filter(AuxiliaryResources::needsManualAction)
+                .filter(result -> result.isNewIn(previous))
+                .forEach(result -> events.emit(result.reason(), result.message(), true, now));
         checkpoint.save(next);
-        Actions actions =
-                new Actions(network, cluster, applier, sets, registrations(identity), operator);
+        ActionExecutor actions =
+                new ActionExecutor(
+                        network, cluster, applier, sets, registrations(identity), operator);
         for (Action action : decision.actions()) {
             actions.act(action);
         }
-        if (decision.actions().stream().noneMatch(Actions::isAboutSets)) {
+        if (decision.actions().stream().noneMatch(ActionExecutor::changesWorkloads)) {
             sets.repair(next);
             revisions.removeUnused(decision.status());
         }
-        return hadIncident && !status.store(next) ? AT_ONCE : again(decision, decided);
+        return hadIncident && !status.store(next)
+                ? IMMEDIATE_REQUEUE
+                : requeueDelay(decision, decided);
     }
 
     /**
      * Waits for the Pods of a deleted network of the same name. They exit once their peers' names stop resolving (see
-     * DeletedNetwork in the node); if this network's names resolved, they would wait for each other.
+     * NetworkDeletionDetector in the node); if this network's names resolved, they would wait for each other.
      */
     private void awaitPredecessor() throws IncidentException {
         List<Pod> pods = cluster.all(Pod.class);
-        if (!pods.isEmpty() && pods.stream().allMatch(this::isPredecessors)) {
+        if (!pods.isEmpty() && pods.stream().allMatch(this::belongsToPredecessor)) {
             throw new IncidentException(
                     Incident.Reason.PREDECESSOR_GOING,
                     "Pod %s belongs to the TimeNetwork %s that was deleted earlier: waiting for it to terminate"
@@ -286,11 +292,11 @@ final class Reconciliation {
      * Deletes the peer Service if the namespace is terminating. Kubernetes deletes all else only after the Pods, and
      * masternodes that still resolve their peers would wait for each other until their timeout.
      */
-    private void letGoWithNamespace() throws IncidentException {
+    private void handleNamespaceDeletion() throws IncidentException {
         List<Pod> pods = cluster.all(Pod.class);
         if (!pods.isEmpty()
                 && pods.stream().allMatch(Pod::isMarkedForDeletion)
-                && applier.isNamespaceGoing()) {
+                && applier.isNamespaceTerminating()) {
             cluster.find(Services.peers(network)).ifPresent(applier::delete);
             throw new IncidentException(
                     Incident.Reason.NAMESPACE_GOING,
@@ -299,69 +305,70 @@ final class Reconciliation {
         }
     }
 
-    private boolean isPredecessors(Pod pod) {
+    private boolean belongsToPredecessor(Pod pod) {
         Instant created = Instant.parse(pod.getMetadata().getCreationTimestamp());
         return pod.getMetadata().getDeletionTimestamp() != null
                 && created.isBefore(Instant.parse(network.getMetadata().getCreationTimestamp()));
     }
 
     /** Returns the network with the settings from a joined chain's genesis, once a node has supplied it. */
-    private TimeNetwork decided(NetworkMembers identity) {
+    private TimeNetwork resolvedNetwork(NetworkMembers identity) {
         return JoinedChain.resolve(network, identity::genesis);
     }
 
-    private TimeNetworkStatus with(List<Finding> findings, TimeNetworkStatus decided, Instant now) {
+    private TimeNetworkStatus withConditions(
+            List<ConditionResult> findings, TimeNetworkStatus decided, Instant now) {
         List<Condition> conditions = new ArrayList<>(decided.conditions());
         Long generation = network.getMetadata().getGeneration();
         findings.stream()
-                .map(finding -> finding.condition(status.stored(), generation, now))
+                .map(result -> result.condition(status.stored(), generation, now))
                 .forEach(conditions::add);
-        return reports.summarized(decided.toBuilder().conditions(conditions).build());
+        return reports.withKstatus(decided.toBuilder().conditions(conditions).build());
     }
 
     private boolean store(Decision decision, TimeNetworkStatus next, Instant now) {
-        boolean skip =
-                decision.isQuiet() && !StatusWriter.isWorthStoring(status.stored(), next, now);
+        boolean skip = decision.isQuiet() && !StatusWriter.needsUpdate(status.stored(), next, now);
         return skip || status.store(next);
     }
 
-    private static Duration again(Decision decision, TimeNetwork decided) {
+    private static Duration requeueDelay(Decision decision, TimeNetwork decided) {
         Duration next = decision.recheckAfter();
-        if (decision.isQuiet() && StatusWriter.isCalm(decision.status())) {
-            Duration rest = atRest(decided.getSpec().chain().blockInterval().duration());
+        if (decision.isQuiet() && StatusWriter.isSteady(decision.status())) {
+            Duration rest = idleRequeueDelay(decided.getSpec().chain().blockInterval().duration());
             return next.compareTo(rest) < 0 ? rest : next;
         }
-        return next.compareTo(AT_ONCE) < 0 ? AT_ONCE : next;
+        return next.compareTo(IMMEDIATE_REQUEUE) < 0 ? IMMEDIATE_REQUEUE : next;
     }
 
     /** Returns the requeue delay of an idle, healthy network. */
-    static Duration atRest(Duration blockInterval) {
-        Duration blocks = blockInterval.multipliedBy(BLOCKS_AT_REST);
+    static Duration idleRequeueDelay(Duration blockInterval) {
+        Duration blocks = blockInterval.multipliedBy(IDLE_REQUEUE_BLOCKS);
         return Collections.min(
-                List.of(MOST_AT_REST, Collections.max(List.of(LEAST_AT_REST, blocks))));
+                List.of(MAX_IDLE_REQUEUE, Collections.max(List.of(MIN_IDLE_REQUEUE, blocks))));
     }
 
     /** Publishes fresh observations after a retryable error. */
-    private void refresh() {
+    private void publishObservedStatus() {
         if (!hasObserved) {
             TimeNetworkStatus previous = status.stored();
             reports.publish(
-                    IncidentStatus.isIn(previous)
-                            ? IncidentStatus.stillIn(previous, measured())
-                            : measured());
+                    IncidentStatus.hasIncident(previous)
+                            ? IncidentStatus.carryOver(previous, observedStatus())
+                            : observedStatus());
         }
     }
 
     /** Returns the stored status, with fresh observations unless this reconcile has already published some. */
-    private TimeNetworkStatus measured() {
+    private TimeNetworkStatus observedStatus() {
         TimeNetworkStatus stored = status.stored();
         if (hasObserved || stored.chain() == null) {
             return stored;
         }
-        NetworkMembers identity = identities.known();
-        Observed observed = observe(identity);
+        NetworkMembers identity = identities.readWithoutChecks();
+        Observation observed = observe(identity);
         Instant now = operator.clock().instant();
-        TimeNetworkStatus fresh = Rollout.decide(decided(identity), observed, stored, now).status();
-        return MeasuredStatus.of(stored, with(auxiliary().observe(identity), fresh, now));
+        TimeNetworkStatus fresh =
+                Rollout.decide(resolvedNetwork(identity), observed, stored, now).status();
+        return ObservedStatus.of(stored, withConditions(auxiliary().observe(identity), fresh, now));
     }
 }

@@ -38,7 +38,7 @@ final class Revisions {
     private final Applier applier;
     private final VersionCache<RevisionContent> contents;
     private final VersionCache<RevisionContent> lastSeen;
-    private final SettingsFiles settings;
+    private final SettingsConfigMaps settings;
     private final Names names;
 
     /** ID of the desired revision. */
@@ -52,7 +52,7 @@ final class Revisions {
         this.applier = applier;
         this.contents = caches.revisions();
         this.lastSeen = caches.lastRevisions();
-        this.settings = new SettingsFiles(network, cluster, applier, caches.lastSettings());
+        this.settings = new SettingsConfigMaps(network, cluster, applier, caches.lastSettings());
         this.names = new Names(network.getMetadata().getName());
         this.desired = Revision.of(network.getSpec()).id();
     }
@@ -64,7 +64,7 @@ final class Revisions {
         }
         RevisionContent content = RevisionContent.of(network);
         if (applier.isOpenShift()) {
-            content = content.withUsersOfPlatform();
+            content = content.withPlatformAssignedUsers();
         }
         for (MasternodeIdentity masternode : masternodes) {
             if (!content.hasPool(masternode.pool())) {
@@ -78,7 +78,7 @@ final class Revisions {
     }
 
     /** Stores a revision and the settings ConfigMaps that its Pods mount. */
-    void keep(RevisionContent revision) throws IncidentException {
+    void store(RevisionContent revision) throws IncidentException {
         settings.ensure(revision.configMaps());
         applier.createOnce(revision.resource(network));
         found.remove(revision.id());
@@ -90,7 +90,7 @@ final class Revisions {
      */
     void repair(TimeNetworkStatus status) throws IncidentException {
         Set<String> mounted = new TreeSet<>();
-        for (String id : used(status)) {
+        for (String id : idsInUse(status)) {
             String key = network.getMetadata().getUid() + "/" + id;
             Optional<ControllerRevision> stored = stored(id);
             if (stored.isPresent()) {
@@ -100,7 +100,7 @@ final class Revisions {
             Optional<RevisionContent> content =
                     stored.flatMap(this::content).or(() -> lastSeen.find(key, id));
             if (content.isPresent()) {
-                lastSeen.keep(key, id, content.get());
+                lastSeen.put(key, id, content.get());
                 mounted.addAll(content.get().configMaps());
                 if (stored.isEmpty()) {
                     applier.createOnce(content.get().resource(network));
@@ -123,19 +123,21 @@ final class Revisions {
     }
 
     /** Returns the stored revisions whose Pods in this pool are equivalent to those of {@code id}, itself included. */
-    Set<String> alike(String id, String pool) {
+    Set<String> equivalentTo(String id, String pool) {
         Optional<RevisionContent> content = find(id);
-        return kept().filter(other ->
+        return storedIds()
+                .filter(other ->
                         content.flatMap(known ->
                                         find(other)
                                                 .filter(one ->
-                                                        known.isAlike(one, pool, names.network())))
+                                                        known.isEquivalent(
+                                                                one, pool, names.network())))
                                 .isPresent())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the IDs of all stored revisions and of the desired one, which the informer may not have seen yet. */
-    private Stream<String> kept() {
+    private Stream<String> storedIds() {
         return Stream.concat(
                         Stream.of(desired),
                         cluster.all(ControllerRevision.class).stream()
@@ -170,13 +172,13 @@ final class Revisions {
             return known;
         }
         Optional<RevisionContent> read = RevisionContent.read(stored);
-        read.ifPresent(content -> contents.keep(stored, content));
+        read.ifPresent(content -> contents.put(stored, content));
         return read;
     }
 
     /** Deletes unused revisions, and the settings ConfigMaps that only they mount. */
     void removeUnused(TimeNetworkStatus status) {
-        Set<String> used = used(status);
+        Set<String> used = idsInUse(status);
         List<ControllerRevision> kept = new ArrayList<>();
         for (ControllerRevision stored : cluster.all(ControllerRevision.class)) {
             if (Labels.find(stored, Labels.REVISION).filter(id -> !used.contains(id)).isPresent()) {
@@ -192,7 +194,7 @@ final class Revisions {
     }
 
     /** Returns the revisions of the spec, StatefulSets, Pods, rollback target, current rollout and history. */
-    private Set<String> used(TimeNetworkStatus status) {
+    private Set<String> idsInUse(TimeNetworkStatus status) {
         Set<String> used = new HashSet<>();
         used.add(desired);
         Stream.of(StatefulSet.class, Pod.class)

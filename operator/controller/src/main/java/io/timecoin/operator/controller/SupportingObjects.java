@@ -16,13 +16,13 @@ import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.observe.ExternalAddresses;
 import io.timecoin.operator.controller.observe.Hosts;
-import io.timecoin.operator.controller.observe.OuterAddresses;
-import io.timecoin.operator.controller.resources.AccessPolicy;
 import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.controller.resources.DisruptionBudget;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
-import io.timecoin.operator.controller.resources.MetricsMonitor;
+import io.timecoin.operator.controller.resources.NetworkPolicies;
+import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.controller.resources.Services;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -41,7 +41,7 @@ final class SupportingObjects {
     private final Names names;
 
     /** The inputs that determine the peer list. Ports are omitted, because they cannot change. */
-    private record PeerRecipe(
+    private record PeerListInputs(
             String network,
             List<Peer> others,
             List<String> endorsed,
@@ -67,9 +67,9 @@ final class SupportingObjects {
         Services.rpcOnly(network).ifPresent(desired::add);
         List<Service> external = Services.externalPeers(network, identity.masternodes());
         desired.addAll(external);
-        desired.add(DisruptionBudget.of(network, leastPods(identity)));
+        desired.add(DisruptionBudget.of(network, minAvailable(identity)));
         rpcBudget(identity).ifPresent(desired::add);
-        AccessPolicy.of(network).ifPresent(desired::add);
+        NetworkPolicies.of(network).ifPresent(desired::add);
         for (HasMetadata object : desired) {
             applier.apply(object, cluster.find(object));
         }
@@ -78,9 +78,10 @@ final class SupportingObjects {
 
     /** The peer list is rendered as text, so it is only built when its inputs may have changed. */
     private void applyPeers(List<MasternodeIdentity> masternodes) throws IncidentException {
-        List<PeerList.Entry> advertised = new OuterAddresses(names, cluster, hosts).of(masternodes);
+        List<PeerList.Entry> advertised =
+                new ExternalAddresses(names, cluster, hosts).of(masternodes);
         applier.apply(
-                new PeerRecipe(
+                new PeerListInputs(
                         network.getMetadata().getUid(),
                         network.getSpec().peers(),
                         network.getSpec().endorse(),
@@ -93,10 +94,10 @@ final class SupportingObjects {
 
     /** Applies or deletes the ServiceMonitor. Does nothing in a cluster without the Prometheus operator. */
     void applyMonitor(KubernetesClient client) throws IncidentException {
-        HasMetadata monitor = MetricsMonitor.of(network);
-        if (!MetricsMonitor.isWanted(network)) {
+        HasMetadata monitor = ServiceMonitors.of(network);
+        if (!ServiceMonitors.isWanted(network)) {
             applier.deleteUnwatched(monitor);
-        } else if (client.supports(MetricsMonitor.API_VERSION, MetricsMonitor.KIND)) {
+        } else if (client.supports(ServiceMonitors.API_VERSION, ServiceMonitors.KIND)) {
             applier.apply(monitor, applier.read(monitor));
         }
     }
@@ -105,7 +106,7 @@ final class SupportingObjects {
      * Returns how many Pods must stay for a quorum, whichever are evicted: standbys and joining or departed masternodes
      * have no vote. A StatefulSet about to be recreated counts. Without a chain status, the genesis is used.
      */
-    private int leastPods(NetworkMembers identity) {
+    private int minAvailable(NetworkMembers identity) {
         if (network.getSpec().hibernated()) {
             return 0;
         }
@@ -120,7 +121,8 @@ final class SupportingObjects {
         long identities =
                 identity.masternodes().stream().filter(one -> one.tier() != Tier.NONE).count();
         long sets = cluster.all(StatefulSet.class).stream().filter(set -> !isRpcNode(set)).count();
-        return new Quorum(members).leastOf((int) Math.max(Math.min(members, identities), sets));
+        return new Quorum(members)
+                .minAvailable((int) Math.max(Math.min(members, identities), sets));
     }
 
     /** The operator may not delete a budget, so one that outlives its pool is set to protect nothing. */
@@ -153,7 +155,7 @@ final class SupportingObjects {
         if (Services.rpcOnly(network).isEmpty()) {
             cluster.find(Service.class, names.rpcOnlyService()).ifPresent(applier::delete);
         }
-        if (AccessPolicy.of(network).isEmpty()) {
+        if (NetworkPolicies.of(network).isEmpty()) {
             cluster.find(NetworkPolicy.class, names.network()).ifPresent(applier::delete);
         }
     }

@@ -15,7 +15,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.observe.ClusterView;
-import io.timecoin.operator.controller.status.EventWriter;
+import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.controller.status.StatusWriter;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
@@ -51,7 +51,7 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
         if (!reading.hasSpec()) {
             reportWithoutSpec(reading, context);
             return UpdateControl.<StoredNetwork>noUpdate()
-                    .rescheduleAfter(Reconciliation.AFTER_INCIDENT);
+                    .rescheduleAfter(Reconciliation.INCIDENT_REQUEUE);
         }
         return UpdateControl.<StoredNetwork>noUpdate()
                 .rescheduleAfter(new Reconciliation(reading, context, operator).run());
@@ -63,7 +63,8 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
         StatusWriter status = new StatusWriter(network, context);
         Incident incident =
                 new Incident(Incident.Reason.SPEC_UNREADABLE, reading.problem().orElseThrow());
-        new StatusReports(network, status, new EventWriter(context.getClient(), network), operator)
+        new StatusPublisher(
+                        network, status, new EventRecorder(context.getClient(), network), operator)
                 .report(incident, status.stored());
     }
 

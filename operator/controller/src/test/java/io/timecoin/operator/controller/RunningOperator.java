@@ -5,11 +5,11 @@ import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.timecoin.operator.controller.metrics.OperatorMetrics;
-import io.timecoin.operator.controller.metrics.PassMeter;
+import io.timecoin.operator.controller.metrics.ReconcileMetrics;
 import io.timecoin.operator.controller.observe.Hosts;
 import io.timecoin.operator.controller.observe.NodeAddresses;
 import io.timecoin.operator.controller.observe.Observer;
-import io.timecoin.operator.controller.observe.PodRefusals;
+import io.timecoin.operator.controller.observe.PodCreationFailures;
 import io.timecoin.operator.platform.NodeClient;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,13 +31,17 @@ public final class RunningOperator implements AutoCloseable {
         nodes = new NodeClient(clock);
         observer =
                 new Observer(
-                        nodes, addresses, new Hosts(client, clock), new PodRefusals(client), clock);
+                        nodes,
+                        addresses,
+                        new Hosts(client, clock),
+                        new PodCreationFailures(client),
+                        clock);
         OperatorMetrics metrics = new OperatorMetrics(registry);
         operator =
                 new Operator(settings -> {
                     settings.withKubernetesClient(client)
                             .withCloseClientOnStop(true)
-                            .withMetrics(new PassMeter(metrics))
+                            .withMetrics(new ReconcileMetrics(metrics))
                             .withReconciliationTerminationTimeout(Duration.ofSeconds(5));
                     election.ifPresent(settings::withLeaderElectionConfiguration);
                 });
@@ -56,7 +60,7 @@ public final class RunningOperator implements AutoCloseable {
 
     /** Passes that ended with an error. */
     public static long failures(MeterRegistry registry) {
-        return registry.timer(OperatorMetrics.PASSES, "outcome", "failure").count();
+        return registry.timer(OperatorMetrics.RECONCILE_TIMER, "outcome", "failure").count();
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class GenesisFile {
                                 .orElseGet(() -> nextSlot(created, interval)),
                         admission(chain),
                         masternodes.stream()
-                                .filter(keyed -> keyed.wanted().pool().tier() != Tier.NONE)
+                                .filter(keyed -> keyed.desired().pool().tier() != Tier.NONE)
                                 .map(keyed -> keyed.member(type))
                                 .toList(),
                         Stream.concat(allocations(chain), funding.stream()).toList());

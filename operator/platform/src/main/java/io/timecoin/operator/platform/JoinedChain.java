@@ -22,10 +22,10 @@ public final class JoinedChain {
     public static TimeNetwork resolve(TimeNetwork network, Supplier<Optional<Genesis>> genesis) {
         return network.getSpec().chain().join() == null
                 ? network
-                : genesis.get().map(known -> decidedBy(known, network)).orElse(network);
+                : genesis.get().map(known -> withGenesisSettings(known, network)).orElse(network);
     }
 
-    private static TimeNetwork decidedBy(Genesis genesis, TimeNetwork network) {
+    private static TimeNetwork withGenesisSettings(Genesis genesis, TimeNetwork network) {
         ObjectNode tree = (ObjectNode) TimeNetworkCodec.toTree(network);
         tree.withObject("/spec/chain")
                 .put("blockInterval", TimeSpan.ofSeconds(genesis.blockIntervalSeconds()).toString())

@@ -13,16 +13,17 @@ public final class Masternodes {
      *
      * @param ordinal its index in the pool, from 0
      */
-    public record Wanted(MasternodePool pool, int ordinal) {
+    public record Desired(MasternodePool pool, int ordinal) {
         public String name() {
             return pool.name() + "-" + ordinal;
         }
     }
 
     /** Returns the masternodes in pool order, then by ordinal. */
-    public static List<Wanted> of(TimeNetworkSpec spec) {
+    public static List<Desired> of(TimeNetworkSpec spec) {
         return spec.masternodes().stream()
-                .flatMap(pool -> spec.ordinals(pool).mapToObj(ordinal -> new Wanted(pool, ordinal)))
+                .flatMap(
+                        pool -> spec.ordinals(pool).mapToObj(ordinal -> new Desired(pool, ordinal)))
                 .toList();
     }
 }

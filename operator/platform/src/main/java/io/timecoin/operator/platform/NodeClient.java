@@ -19,15 +19,15 @@ import java.util.Optional;
 /** Polls nodes over HTTP. A failed poll is returned as a value, never thrown. */
 public final class NodeClient implements AutoCloseable {
     /** A node responds from memory, so a slower one is unhealthy. */
-    private static final Duration LIMIT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** The result of polling one node. */
-    public record Answer(Health health, boolean ready) {}
+    public record PollResult(Health health, boolean ready) {}
 
     private final HttpClient http =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(LIMIT)
+                    .connectTimeout(TIMEOUT)
                     .build();
     private final Clock clock;
 
@@ -41,12 +41,12 @@ public final class NodeClient implements AutoCloseable {
      * @param rpc the node's RPC endpoint, such as {@code http://127.0.0.1:24101}
      * @param instance the ID of the polled Pod or process
      */
-    public Answer ask(URI rpc, String instance) {
+    public PollResult poll(URI rpc, String instance) {
         Health health = health(rpc, instance);
         return switch (health) {
-            case Health.Answered _ -> new Answer(health, isReady(rpc));
-            case Health.Unreachable _, Health.Foreign _, Health.NotRunning _ ->
-                    new Answer(health, false);
+            case Health.Answered _ -> new PollResult(health, isReady(rpc));
+            case Health.Unreachable _, Health.NotAMasternode _, Health.NotRunning _ ->
+                    new PollResult(health, false);
         };
     }
 
@@ -55,7 +55,7 @@ public final class NodeClient implements AutoCloseable {
         try {
             return health(get(rpc, "/status"), instance);
         } catch (ProtocolException e) {
-            return new Health.Foreign("no HTTP: " + e.getMessage());
+            return new Health.NotAMasternode("no HTTP: " + e.getMessage());
         } catch (IOException e) {
             boolean isSlow =
                     e instanceof HttpTimeoutException
@@ -71,11 +71,11 @@ public final class NodeClient implements AutoCloseable {
     private Health health(HttpResponse<String> answer, String instance) {
         int code = answer.statusCode();
         if (code == HttpURLConnection.HTTP_OK) {
-            return Health.ofAnswer(answer.body(), clock.instant(), instance);
+            return Health.fromResponse(answer.body(), clock.instant(), instance);
         }
         String said = "GET /status answers HTTP " + code;
         return code < HttpURLConnection.HTTP_INTERNAL_ERROR
-                ? new Health.Foreign(said)
+                ? new Health.NotAMasternode(said)
                 : new Health.Unreachable(said, code == HttpURLConnection.HTTP_UNAVAILABLE);
     }
 
@@ -120,13 +120,13 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private static HttpRequest.Builder request(URI rpc, String path) {
-        return HttpRequest.newBuilder(rpc.resolve(path)).timeout(LIMIT);
+        return HttpRequest.newBuilder(rpc.resolve(path)).timeout(TIMEOUT);
     }
 
     /** Describes why a request failed, as a sentence fragment. */
     public static String cause(IOException e) {
         return switch (e) {
-            case HttpTimeoutException _ -> "no answer within " + LIMIT.toSeconds() + " s";
+            case HttpTimeoutException _ -> "no answer within " + TIMEOUT.toSeconds() + " s";
             case ConnectException _ -> "connection refused";
             default -> String.valueOf(e.getMessage());
         };

@@ -30,7 +30,7 @@ record NodeTransactions(RpcClient node) {
     }
 
     /** Whether a conflicting spend keeps a transaction from ever confirming. Its inputs must have been in blocks. */
-    boolean isTooLate(Transaction transaction) throws RpcException, InterruptedException {
+    boolean isConflicted(Transaction transaction) throws RpcException, InterruptedException {
         for (OutPoint input : transaction.spends()) {
             Optional<OutputState> state = node.find(Calls.outputState(input));
             if (state.isEmpty() || isSpentByAnother(state.get(), transaction.txid())) {

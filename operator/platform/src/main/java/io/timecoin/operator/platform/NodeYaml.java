@@ -7,7 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.spec.JoinSpec;
 import io.timecoin.node.settings.Setting;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.io.UncheckedIOException;
 
 /**
@@ -63,7 +63,7 @@ public final class NodeYaml {
 
     /** Sets the network and the node's paths. */
     public NodeYaml node(ChainSpec chain, String dataDir, String genesisFile, String keyFile) {
-        return set(Setting.NETWORK, Words.of(chain.network()))
+        return set(Setting.NETWORK, MessageText.of(chain.network()))
                 .set(Setting.DATA_DIR, dataDir)
                 .set(Setting.GENESIS_FILE, genesisFile)
                 .set(Setting.KEY_FILE, keyFile);

@@ -10,7 +10,7 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
-import io.timecoin.operator.rollout.network.Obstacle;
+import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Registration;
@@ -40,14 +40,14 @@ public final class Registrar {
      * One membership change takes effect per block, and the queue is short. A change without effect after this many
      * blocks was undone by another holder of the masternode's key.
      */
-    private static final long LONGEST_QUEUE = 20;
+    private static final long MAX_PENDING_BLOCKS = 20;
 
     private final Genesis genesis;
     private final RpcClient node;
     private final NodeTransactions transactions;
     private final OwnedKey funding;
     private final Address owner;
-    private final SentRegistrations sent;
+    private final RegistrationStore sent;
     private final InstantSource clock;
 
     /**
@@ -59,7 +59,7 @@ public final class Registrar {
             Genesis genesis,
             RpcClient node,
             OwnedKey funding,
-            SentRegistrations sent,
+            RegistrationStore sent,
             InstantSource clock) {
         this.genesis = genesis;
         this.node = node;
@@ -72,7 +72,7 @@ public final class Registrar {
 
     /** Sends the transaction that a masternode needs, if any. */
     private interface Step {
-        void take() throws RpcException, WalletException, InterruptedException;
+        void run() throws RpcException, WalletException, InterruptedException;
     }
 
     /**
@@ -80,11 +80,11 @@ public final class Registrar {
      *
      * @return what blocks the registration; empty while it is pending
      */
-    public Optional<Obstacle> register(Masternodes.Wanted masternode, MasternodeKey key)
+    public Optional<RegistrationBlocker> register(Masternodes.Desired masternode, MasternodeKey key)
             throws InterruptedException {
         String name = masternode.name();
         return attempt(() -> {
-            if (isOnItsWay(name, true)) {
+            if (isPending(name, true)) {
                 return;
             }
             if (collateral(name).isPresent()) {
@@ -101,29 +101,30 @@ public final class Registrar {
      *
      * @return what blocks the deregistration; empty while it is pending
      */
-    public Optional<Obstacle> deregister(String masternode, MasternodeKey key)
+    public Optional<RegistrationBlocker> deregister(String masternode, MasternodeKey key)
             throws InterruptedException {
         return attempt(() -> {
-            if (!isOnItsWay(masternode, false)) {
+            if (!isPending(masternode, false)) {
                 leave(masternode, key);
             }
         });
     }
 
-    private static Optional<Obstacle> attempt(Step step) throws InterruptedException {
+    private static Optional<RegistrationBlocker> attempt(Step step) throws InterruptedException {
         try {
-            step.take();
+            step.run();
             return Optional.empty();
         } catch (WalletException e) {
-            return Optional.of(new Obstacle(true, String.valueOf(e.getMessage())));
+            return Optional.of(new RegistrationBlocker(true, String.valueOf(e.getMessage())));
         } catch (RpcException e) {
             return Optional.of(
-                    new Obstacle(false, "a node to accept the transaction: " + e.getMessage()));
+                    new RegistrationBlocker(
+                            false, "a node to accept the transaction: " + e.getMessage()));
         }
     }
 
     /** Whether the last signed transaction has yet to take effect. Resends it if the node does not know it. */
-    private boolean isOnItsWay(String masternode, boolean joins)
+    private boolean isPending(String masternode, boolean joins)
             throws RpcException, InterruptedException {
         Optional<Transaction> last = last(masternode);
         if (last.isEmpty()) {
@@ -132,9 +133,9 @@ public final class Registrar {
         Optional<Long> confirmations = transactions.confirmations(last.get().txid());
         if (confirmations.isPresent()) {
             long blocks = confirmations.get();
-            return blocks == 0 || (isJoin(last.get()) == joins && blocks < LONGEST_QUEUE);
+            return blocks == 0 || (isJoin(last.get()) == joins && blocks < MAX_PENDING_BLOCKS);
         }
-        if (transactions.isTooLate(last.get())) {
+        if (transactions.isConflicted(last.get())) {
             return false;
         }
         transactions.send(last.get());
@@ -172,7 +173,7 @@ public final class Registrar {
             Function<OutPoint, MembershipRecord> record)
             throws RpcException, WalletException, InterruptedException {
         Transaction transaction = sign(coins, locked, record);
-        sent.keep(masternode, transaction);
+        sent.persist(masternode, transaction);
         transactions.send(transaction);
     }
 

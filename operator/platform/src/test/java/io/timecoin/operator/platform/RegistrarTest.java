@@ -12,7 +12,7 @@ import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.MembershipRecord;
-import io.timecoin.operator.rollout.network.Obstacle;
+import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.wallet.CoinSelection;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Payment;
@@ -47,8 +47,8 @@ class RegistrarTest {
                       - {name: bronze, tier: Bronze, replicas: 4}
                       - {name: free, tier: Free, replicas: 1}
                     """);
-    private static final Masternodes.Wanted BRONZE = wanted("bronze-3");
-    private static final Masternodes.Wanted FREE = wanted("free-0");
+    private static final Masternodes.Desired BRONZE = wanted("bronze-3");
+    private static final Masternodes.Desired FREE = wanted("free-0");
 
     private final Map<String, Transaction> kept = new TreeMap<>();
     private final Map<String, MasternodeKey> keys = new TreeMap<>();
@@ -125,7 +125,7 @@ class RegistrarTest {
     @Test
     void whatCouldNotBeSentIsKeptAndSentLater() throws Exception {
         chain.busy(true);
-        assertThat(register(BRONZE)).map(Obstacle::lacksCoins).contains(false);
+        assertThat(register(BRONZE)).map(RegistrationBlocker::lacksCoins).contains(false);
         Transaction signed = kept("bronze-3");
 
         chain.busy(false);
@@ -166,10 +166,10 @@ class RegistrarTest {
         stop();
         start(900, 50);
 
-        Optional<Obstacle> obstacle = register(BRONZE);
+        Optional<RegistrationBlocker> obstacle = register(BRONZE);
 
-        assertThat(obstacle).map(Obstacle::lacksCoins).contains(true);
-        assertThat(obstacle.orElseThrow().words())
+        assertThat(obstacle).map(RegistrationBlocker::lacksCoins).contains(true);
+        assertThat(obstacle.orElseThrow().message())
                 .startsWith("coins at " + owner + ": 950 TIME in 2 coins can be spent now")
                 .contains("1000 TIME");
         assertThat(kept).isEmpty();
@@ -194,7 +194,7 @@ class RegistrarTest {
         send(Spending.sign(genesis.hash(), all, owner, owner, _ -> funding.signer(), NOW));
     }
 
-    private void leaveByHand(Masternodes.Wanted masternode) throws Exception {
+    private void leaveByHand(Masternodes.Desired masternode) throws Exception {
         Signer key = OwnedKey.of(key(masternode.name()).seed()).signer();
         send(
                 Registration.sign(
@@ -214,25 +214,26 @@ class RegistrarTest {
         chain.advance();
     }
 
-    private Optional<Obstacle> register(Masternodes.Wanted masternode) throws Exception {
+    private Optional<RegistrationBlocker> register(Masternodes.Desired masternode)
+            throws Exception {
         return registrar().register(masternode, key(masternode.name()));
     }
 
-    private Optional<Obstacle> deregister(String masternode) throws Exception {
+    private Optional<RegistrationBlocker> deregister(String masternode) throws Exception {
         return registrar().deregister(masternode, key(masternode));
     }
 
     /** A new one each time, as after a restart of the platform. */
     private Registrar registrar() {
-        SentRegistrations sent =
-                new SentRegistrations() {
+        RegistrationStore sent =
+                new RegistrationStore() {
                     @Override
                     public Map<String, Transaction> all() {
                         return Map.copyOf(kept);
                     }
 
                     @Override
-                    public void keep(String masternode, Transaction transaction) {
+                    public void persist(String masternode, Transaction transaction) {
                         kept.put(masternode, transaction);
                     }
                 };
@@ -247,7 +248,7 @@ class RegistrarTest {
         return keys.computeIfAbsent(masternode, _ -> MasternodeKey.generate());
     }
 
-    private static Masternodes.Wanted wanted(String name) {
+    private static Masternodes.Desired wanted(String name) {
         return Masternodes.of(NETWORK.getSpec()).stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()

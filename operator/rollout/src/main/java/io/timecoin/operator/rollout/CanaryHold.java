@@ -7,18 +7,18 @@ import io.timecoin.crds.v1alpha1.status.HoldStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.Sampling;
-import io.timecoin.operator.rollout.gates.Trial;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.Promotions;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Transition;
-import io.timecoin.operator.rollout.pass.WaitReason;
 import io.timecoin.operator.rollout.plan.Canaries;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,63 +35,63 @@ final class CanaryHold {
     private CanaryHold() {}
 
     /** Called when the gates of a wave pass; empty if the rollout continues. */
-    static Optional<Transition> afterGates(RolloutPass pass, Trial trial) {
-        if (isDue(pass)) {
-            return Optional.of(begin(pass));
+    static Optional<Transition> afterGates(ReconcileContext context, GateContext gateContext) {
+        if (isDue(context)) {
+            return Optional.of(begin(context));
         }
-        Optional<HoldStatus> held = Promotions.hold(pass.current());
+        Optional<HoldStatus> held = Promotions.hold(context.current());
         if (held.isEmpty()) {
             return Optional.empty();
         }
-        HoldStatus hold = withSoak(pass, held.get().since());
-        pass.change(next -> next.hold(hold));
-        if (pass.input().chain().liveness() != ChainLiveness.LIVE) {
-            return Optional.of(waitForChain(pass));
+        HoldStatus hold = withSoak(context, held.get().since());
+        context.change(next -> next.hold(hold));
+        if (context.input().chain().liveness() != ChainLiveness.LIVE) {
+            return Optional.of(waitForChain(context));
         }
-        if (reason(pass).isEmpty()) {
-            pass.change(
-                    next -> next.hold(new HoldStatus(hold.soakUntil(), hold.since(), pass.now())));
-            pass.tell(
+        if (reason(context).isEmpty()) {
+            context.change(next ->
+                    next.hold(new HoldStatus(hold.soakUntil(), hold.since(), context.now())));
+            context.emit(
                     EventReason.ROLLOUT_PROMOTED,
-                    pass.current().image() + " continues after its canaries");
+                    context.current().image() + " continues after its canaries");
             return Optional.empty();
         }
-        pass.change(next -> next.deadlineAt(null));
-        if (trial.sinceBaseline().compareTo(BASELINE_LIFETIME) > 0) {
-            pass.set(Sampling.restart(pass.current(), trial));
+        context.change(next -> next.deadlineAt(null));
+        if (gateContext.sinceBaseline().compareTo(BASELINE_LIFETIME) > 0) {
+            context.set(Sampling.restart(context.current(), gateContext));
         }
-        return Optional.of(pass.waitFor(awaited(pass)));
+        return Optional.of(context.waitFor(describeWait(context)));
     }
 
     /** Why the rollout holds; empty if it does not, or continues as soon as its gates pass. */
-    static Optional<WaitReason> reason(RolloutPass pass) {
-        RolloutSpec spec = pass.input().spec().rollout();
-        return pass.active()
-                .filter(rollout -> !Promotions.isPromoted(rollout, pass.input().annotations()))
+    static Optional<WaitReason> reason(ReconcileContext context) {
+        RolloutSpec spec = context.input().spec().rollout();
+        return context.active()
+                .filter(rollout -> !Promotions.isPromoted(rollout, context.input().annotations()))
                 .flatMap(Promotions::hold)
                 .flatMap(hold ->
-                        pass.now().isBefore(withSoak(pass, hold.since()).soakUntil())
+                        context.now().isBefore(withSoak(context, hold.since()).soakUntil())
                                 ? Optional.of(WaitReason.SOAKING)
                                 : Optional.of(WaitReason.AWAITING_PROMOTION)
                                         .filter(_ -> spec.promotion() == Promotion.MANUAL));
     }
 
     /** Whether a rollout to the desired revision holds at its canaries, if it uses this strategy. */
-    static boolean applies(RolloutPass pass, RolloutStrategy strategy) {
-        RolloutSpec spec = pass.input().spec().rollout();
+    static boolean applies(ReconcileContext context, RolloutStrategy strategy) {
+        RolloutSpec spec = context.input().spec().rollout();
         boolean isWanted =
                 spec.promotion() == Promotion.MANUAL || spec.soak().duration().isPositive();
         return isWanted
                 && spec.canary() > 0
                 && strategy != RolloutStrategy.ALL_AT_ONCE
-                && pass.stable().filter(stable -> !goesBack(pass, stable)).isPresent();
+                && context.stable().filter(stable -> !isRevert(context, stable)).isPresent();
     }
 
     /** Whether the spec asks for the stable revision, or for an image that ran before it. */
-    private static boolean goesBack(RolloutPass pass, Revision stable) {
-        Revision desired = pass.input().desired();
+    private static boolean isRevert(ReconcileContext context, Revision stable) {
+        Revision desired = context.input().desired();
         List<String> images =
-                pass.history().reversed().stream()
+                context.history().reversed().stream()
                         .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE)
                         .map(RolloutRecord::image)
                         .toList();
@@ -100,64 +100,71 @@ final class CanaryHold {
                 || (first >= 0 && first < images.indexOf(stable.image()));
     }
 
-    private static boolean isDue(RolloutPass pass) {
-        if (pass.isRollback()
-                || pass.current().hold() != null
-                || !applies(pass, pass.limits().strategy())) {
+    private static boolean isDue(ReconcileContext context) {
+        if (context.isRollback()
+                || context.current().hold() != null
+                || !applies(context, context.limits().strategy())) {
             return false;
         }
-        Canaries canaries = Canaries.of(pass.network(), pass.target().id());
-        return canaries.missing(pass.limits().canary()) == 0 && !canaries.upgraded().isEmpty();
+        Canaries canaries = Canaries.of(context.network(), context.target().id());
+        return canaries.missing(context.limits().canary()) == 0 && !canaries.upgraded().isEmpty();
     }
 
-    private static Transition begin(RolloutPass pass) {
-        String target = pass.target().id();
+    private static Transition begin(ReconcileContext context) {
+        String target = context.target().id();
         List<String> canaries =
-                pass.network().masternodes(one -> Canaries.wasRestartedFor(one, target)).stream()
+                context.network().masternodes(one -> Canaries.wasRestartedFor(one, target)).stream()
                         .map(Masternode::name)
                         .toList();
-        pass.change(
-                next -> next.hold(withSoak(pass, pass.now())).upgrading(canaries).deadlineAt(null));
-        pass.tell(
+        context.change(next ->
+                next.hold(withSoak(context, context.now())).upgrading(canaries).deadlineAt(null));
+        context.emit(
                 EventReason.ROLLOUT_HELD,
                 "%s runs on %s, and waits for %s"
-                        .formatted(pass.current().image(), Words.few(canaries), awaited(pass)));
-        return pass.waitFor(awaited(pass));
+                        .formatted(
+                                context.current().image(),
+                                MessageText.abbreviate(canaries),
+                                describeWait(context)));
+        return context.waitFor(describeWait(context));
     }
 
     /** The soak time may change during the hold. */
-    private static HoldStatus withSoak(RolloutPass pass, Instant since) {
+    private static HoldStatus withSoak(ReconcileContext context, Instant since) {
         return new HoldStatus(
-                since.plus(pass.input().spec().rollout().soak().duration()), since, null);
+                since.plus(context.input().spec().rollout().soak().duration()), since, null);
     }
 
     /** With long block intervals the gates check only heartbeats, and would pass on a halted chain. */
-    private static Transition waitForChain(RolloutPass pass) {
+    private static Transition waitForChain(ReconcileContext context) {
         String problem = "blocks: the chain has halted during the hold";
-        Patience.begin(pass);
-        return Patience.isOver(pass) ? new Transition.Fail(problem) : pass.waitFor(problem);
+        ProgressDeadline.start(context);
+        return ProgressDeadline.isExpired(context)
+                ? new Transition.Fail(problem)
+                : context.waitFor(problem);
     }
 
-    private static String awaited(RolloutPass pass) {
-        RolloutStatus rollout = pass.current();
-        return reason(pass).equals(Optional.of(WaitReason.SOAKING))
+    private static String describeWait(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        return reason(context).equals(Optional.of(WaitReason.SOAKING))
                 ? "the end of rollout.soak at " + Promotions.hold(rollout).orElseThrow().soakUntil()
                 : "promotion: timenet promote, or the annotation %s: %s"
                         .formatted(Promotions.ANNOTATION, Promotions.valueFor(rollout));
     }
 
     /** Time in which the rollout was paused does not count as soak. */
-    static void postpone(RolloutPass pass, Duration paused) {
-        Promotions.hold(pass.current())
+    static void extendSoak(ReconcileContext context, Duration paused) {
+        Promotions.hold(context.current())
                 .ifPresent(hold ->
-                        pass.change(next -> next.hold(withSoak(pass, hold.since().plus(paused)))));
+                        context.change(
+                                next -> next.hold(withSoak(context, hold.since().plus(paused)))));
     }
 
     /** Clears the stale promotion once the annotation from before the rollout has been removed or changed. */
-    static void forgetStalePromotion(RolloutPass pass) {
-        String stale = pass.current().stalePromotion();
-        if (stale != null && !stale.equals(pass.input().annotations().get(Promotions.ANNOTATION))) {
-            pass.change(next -> next.stalePromotion(null));
+    static void clearStalePromotion(ReconcileContext context) {
+        String stale = context.current().stalePromotion();
+        if (stale != null
+                && !stale.equals(context.input().annotations().get(Promotions.ANNOTATION))) {
+            context.change(next -> next.stalePromotion(null));
         }
     }
 }

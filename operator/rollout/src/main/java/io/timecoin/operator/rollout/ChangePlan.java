@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param from the stable image, which passed every gate; empty before the first start
  * @param image the target image
  * @param strategy the rollout strategy; also AllAtOnce if the chain produces no blocks
- * @param made masternodes that are created
+ * @param created masternodes that are created
  * @param started masternodes that are down and are started
  * @param restarted running masternodes that are replaced
  * @param removed masternodes that leave and are stopped permanently
@@ -28,7 +28,7 @@ public record ChangePlan(
         Optional<String> from,
         String image,
         RolloutStrategy strategy,
-        List<String> made,
+        List<String> created,
         List<String> started,
         List<String> restarted,
         List<String> removed,
@@ -39,7 +39,7 @@ public record ChangePlan(
         List<String> held,
         List<String> permanent) {
     public ChangePlan {
-        made = List.copyOf(made);
+        created = List.copyOf(created);
         started = List.copyOf(started);
         restarted = List.copyOf(restarted);
         removed = List.copyOf(removed);
@@ -88,7 +88,7 @@ public record ChangePlan(
     /** Converts the plan to {@code status.pending} of a paused network. */
     PendingChange pending() {
         return new PendingChange(
-                made,
+                created,
                 restarted,
                 removed,
                 waves.stream().map(Wave::spare).toList(),

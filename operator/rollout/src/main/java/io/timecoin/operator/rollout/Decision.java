@@ -2,8 +2,8 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.gates.GateReport;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.pass.RolloutEvent;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

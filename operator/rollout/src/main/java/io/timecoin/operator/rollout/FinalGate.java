@@ -1,15 +1,15 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.gates.Sampling;
-import io.timecoin.operator.rollout.gates.Trial;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.pass.Budget;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Transition;
-import io.timecoin.operator.rollout.pass.WaitReason;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -32,67 +32,72 @@ final class FinalGate {
 
     private FinalGate() {}
 
-    static Transition enter(RolloutPass pass, boolean keepSamples) {
-        Duration patience = Gates.usualWait(pass.input().spec(), true).plus(Patience.FINAL_MARGIN);
+    static Transition enter(ReconcileContext context, boolean keepSamples) {
+        Duration patience =
+                Gates.expectedWait(context.input().spec(), true)
+                        .plus(ProgressDeadline.FINAL_MARGIN);
         RolloutStep step =
-                pass.isRollback() ? RolloutStep.FINAL_GATE_OF_ROLLBACK : RolloutStep.FINAL_GATE;
-        int waves = pass.current().wave();
-        pass.change(next ->
+                context.isRollback() ? RolloutStep.FINAL_GATE_OF_ROLLBACK : RolloutStep.FINAL_GATE;
+        int waves = context.current().wave();
+        context.change(next ->
                 next.step(step)
                         .waves(waves)
                         .upgrading(List.of())
-                        .deadlineAt(pass.now().plus(patience)));
+                        .deadlineAt(context.now().plus(patience)));
         if (keepSamples) {
-            return new Transition.Look();
+            return new Transition.Evaluate();
         }
-        pass.change(next -> next.passes(0).sampledAt(null).baseline(null).gates(List.of()));
-        return pass.waitFor("gates of the whole network");
+        context.change(next -> next.passes(0).sampledAt(null).baseline(null).gates(List.of()));
+        return context.waitFor("gates of the whole network");
     }
 
     /** Returns the names of the masternodes that the final gate checks. */
-    static NavigableSet<String> judged(RolloutPass pass) {
+    static NavigableSet<String> checkedNames(ReconcileContext context) {
         NavigableSet<String> judged = new TreeSet<>();
-        pass.network().masternodes().stream().map(Masternode::name).forEach(judged::add);
-        pass.current().excused().forEach(judged::remove);
-        leaveOutSleepers(pass, judged);
+        context.network().masternodes().stream().map(Masternode::name).forEach(judged::add);
+        context.current().excused().forEach(judged::remove);
+        excludeHibernated(context, judged);
         return judged;
     }
 
-    static void leaveOutSleepers(RolloutPass pass, Set<String> names) {
-        pass.network().masternodes(Masternode::asleep).stream()
+    static void excludeHibernated(ReconcileContext context, Set<String> names) {
+        context.network().masternodes(Masternode::hibernated).stream()
                 .map(Masternode::name)
                 .forEach(names::remove);
     }
 
-    static Transition look(RolloutPass pass) {
-        String target = pass.target().id();
-        if (Patience.hasLostQuorum(pass)) {
-            return new Transition.Fail(Budget.words(pass.network()));
+    static Transition evaluate(ReconcileContext context) {
+        String target = context.target().id();
+        if (ProgressDeadline.hasLostQuorum(context)) {
+            return new Transition.Fail(QuorumBudget.describe(context.network()));
         }
-        if (!pass.network().masternodes(one -> !one.isAssigned(target)).isEmpty()) {
-            RolloutStep step = pass.isRollback() ? RolloutStep.ROLLING_BACK : RolloutStep.UPGRADING;
-            pass.change(next -> next.step(step).deadlineAt(null));
+        if (!context.network().masternodes(one -> !one.isAssigned(target)).isEmpty()) {
+            RolloutStep step =
+                    context.isRollback() ? RolloutStep.ROLLING_BACK : RolloutStep.UPGRADING;
+            context.change(next -> next.step(step).deadlineAt(null));
             return new Transition.NextWave();
         }
-        Trial trial = Patience.trial(pass, judged(pass), true);
-        Sampling sampling = Patience.judge(pass, trial);
+        GateContext gateContext =
+                ProgressDeadline.gateContext(context, checkedNames(context), true);
+        Sampling sampling = ProgressDeadline.sampleGates(context, gateContext);
         if (!sampling.isPassed()) {
-            return Patience.waitOrFail(pass, trial, sampling.report());
+            return ProgressDeadline.waitOrFail(context, gateContext, sampling.report());
         }
-        Optional<String> missing = pass.isRollback() ? Optional.empty() : missing(pass);
+        Optional<String> missing =
+                context.isRollback() ? Optional.empty() : excusedProblem(context);
         if (missing.isEmpty()) {
             return new Transition.Succeed();
         }
-        pass.change(next -> next.deadlineAt(null));
-        return pass.waitFor("masternodes down: " + missing.get(), WaitReason.MASTERNODES_DOWN);
+        context.change(next -> next.deadlineAt(null));
+        return context.waitFor("masternodes down: " + missing.get(), WaitReason.MASTERNODES_DOWN);
     }
 
     /** Returns the first problem of the excused masternodes; empty once all are back. */
-    private static Optional<String> missing(RolloutPass pass) {
-        TreeSet<String> excused = new TreeSet<>(pass.current().excused());
-        leaveOutSleepers(pass, excused);
-        return Gates.judge(
-                        Patience.trial(pass, excused, true).withoutBaseline(),
+    private static Optional<String> excusedProblem(ReconcileContext context) {
+        TreeSet<String> excused = new TreeSet<>(context.current().excused());
+        excludeHibernated(context, excused);
+        return Gates.evaluate(
+                        ProgressDeadline.gateContext(context, excused, true).withoutBaseline(),
                         EnumSet.of(GateName.VERSION, GateName.READY, GateName.HANDSHAKES))
                 .problem();
     }

@@ -9,18 +9,18 @@ import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.gates.Gates;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Observed;
-import io.timecoin.operator.rollout.network.Obstacle;
+import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.network.Roster;
-import io.timecoin.operator.rollout.pass.Admittance;
-import io.timecoin.operator.rollout.pass.Departures;
-import io.timecoin.operator.rollout.pass.Promotions;
-import io.timecoin.operator.rollout.pass.RolloutInput;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Sleepers;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
+import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
+import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,18 +34,18 @@ public final class Forecast {
     /** The time from a node's exit to the first response of its replacement, on a typical host. */
     private static final Duration RESTART = Duration.ofSeconds(3);
 
-    private final RolloutPass pass;
+    private final ReconcileContext context;
     private final boolean resumes;
-    private final Prospect prospect;
-    private final List<Scaling.Expected> scaling;
-    private final Sleepers sleepers;
+    private final RemainingWaves remaining;
+    private final List<Scaling.PendingStep> scaling;
+    private final HibernatedNodes hibernated;
 
-    private Forecast(RolloutPass pass, boolean resumes) {
-        this.pass = pass;
-        this.resumes = resumes || pass.input().hibernation().isPresent();
-        this.prospect = Prospect.of(pass, this.resumes);
-        this.scaling = Scaling.expected(pass.input());
-        this.sleepers = Bedtime.choose(pass);
+    private Forecast(ReconcileContext context, boolean resumes) {
+        this.context = context;
+        this.resumes = resumes || context.input().hibernation().isPresent();
+        this.remaining = RemainingWaves.of(context, this.resumes);
+        this.scaling = Scaling.expected(context.input());
+        this.hibernated = HibernationPlanner.plan(context);
     }
 
     /**
@@ -55,31 +55,31 @@ public final class Forecast {
      */
     public static ChangePlan of(
             TimeNetwork desired,
-            Observed observed,
+            Observation observed,
             TimeNetworkStatus previous,
             Instant now,
             boolean resumes) {
-        RolloutInput input = RolloutInput.of(desired, observed, previous, now);
-        return new Forecast(new RolloutPass(input), resumes).plan();
+        ReconcileInput input = ReconcileInput.of(desired, observed, previous, now);
+        return new Forecast(new ReconcileContext(input), resumes).plan();
     }
 
     private ChangePlan plan() {
-        return pass.input().isAsleep() ? asleep() : awake();
+        return context.input().isHibernated() ? planHibernation() : planChanges();
     }
 
     /** Plans a hibernation: running masternodes stop, and all other changes wait until the network resumes. */
-    private ChangePlan asleep() {
-        boolean isIdle = prospect.waves().isEmpty() && scaling.isEmpty();
+    private ChangePlan planHibernation() {
+        boolean isIdle = remaining.waves().isEmpty() && scaling.isEmpty();
         return new ChangePlan(
-                pass.stable().map(Revision::image),
-                pass.input().desired().image(),
-                prospect.strategy(),
+                context.stable().map(Revision::image),
+                context.input().desired().image(),
+                remaining.strategy(),
                 List.of(),
                 List.of(),
                 List.of(),
                 List.of(),
                 names(
-                        pass.input().roster().all().stream()
+                        context.input().roster().all().stream()
                                 .filter(one -> one.instance().isPresent())),
                 List.of(),
                 List.of(),
@@ -90,54 +90,61 @@ public final class Forecast {
                 List.of());
     }
 
-    private ChangePlan awake() {
+    private ChangePlan planChanges() {
         List<Masternode> replaced =
-                prospect.waves().stream()
+                remaining.waves().stream()
                         .flatMap(List::stream)
-                        .flatMap(name -> pass.network().find(name).stream())
+                        .flatMap(name -> context.network().find(name).stream())
                         .toList();
         List<Masternode> touched =
                 Stream.concat(
                                 replaced.stream(),
-                                those(ScalingStep.JOINING).map(Scaling.Expected::masternode))
+                                stepsOf(ScalingStep.JOINING).map(Scaling.PendingStep::masternode))
                         .toList();
         Predicate<Masternode> isNew = one -> one.assigned().isEmpty();
         Predicate<Masternode> isDown = one -> one.instance().isEmpty();
         List<Masternode> comesUp =
-                resumes ? pass.network().masternodes() : replaced.stream().filter(isDown).toList();
+                resumes
+                        ? context.network().masternodes()
+                        : replaced.stream().filter(isDown).toList();
         return new ChangePlan(
-                pass.stable().map(Revision::image),
-                pass.input().desired().image(),
-                prospect.strategy(),
+                context.stable().map(Revision::image),
+                context.input().desired().image(),
+                remaining.strategy(),
                 names(touched.stream().filter(isNew)),
-                names(Stream.concat(comesUp.stream(), woken()).distinct().filter(isNew.negate())),
+                names(
+                        Stream.concat(comesUp.stream(), resuming())
+                                .distinct()
+                                .filter(isNew.negate())),
                 names(
                         replaced.stream()
                                 .filter(isNew.or(one -> !resumes && isDown.test(one)).negate())),
-                names(those(ScalingStep.REMOVING).map(Scaling.Expected::masternode)),
+                names(stepsOf(ScalingStep.REMOVING).map(Scaling.PendingStep::masternode)),
                 names(
-                        pass
+                        context
                                 .network()
                                 .masternodes(one ->
-                                        !one.asleep() && sleepers.asleep().contains(one.name()))
+                                        !one.hibernated()
+                                                && hibernated.hibernated().contains(one.name()))
                                 .stream()),
                 waves(),
                 scaling.stream().map(Forecast::step).toList(),
                 estimate(),
-                held(),
-                permanent());
+                blockers(),
+                irreversibleEffects());
     }
 
     /** Returns the hibernated masternodes that are about to resume. */
-    private Stream<Masternode> woken() {
-        return pass
+    private Stream<Masternode> resuming() {
+        return context
                 .network()
                 .masternodes(one ->
-                        !one.asleep() && pass.input().previous().hibernated().contains(one.name()))
+                        !one.hibernated()
+                                && context.input().previous().hibernated().contains(one.name()))
                 .stream();
     }
 
-    private Stream<Scaling.Expected> those(ScalingStep step) {
+    private Stream<Scaling.PendingStep> stepsOf(ScalingStep step) {
         return scaling.stream().filter(expected -> expected.step() == step);
     }
 
@@ -147,26 +154,34 @@ public final class Forecast {
 
     /** Only the first wave accounts for masternodes that are down; later waves assume that all are back. */
     private List<ChangePlan.Wave> waves() {
-        Quorum quorum = pass.network().quorum();
-        int now = resumes ? quorum.spare() : Math.max(0, pass.network().live() - quorum.votes());
+        Quorum quorum = context.network().quorum();
+        int now =
+                resumes
+                        ? quorum.faultTolerance()
+                        : Math.max(0, context.network().live() - quorum.votes());
         List<ChangePlan.Wave> waves = new ArrayList<>();
-        for (List<String> wave : prospect.waves()) {
-            waves.add(new ChangePlan.Wave(wave, waves.isEmpty() ? now : quorum.spare()));
+        for (List<String> wave : remaining.waves()) {
+            waves.add(new ChangePlan.Wave(wave, waves.isEmpty() ? now : quorum.faultTolerance()));
         }
         return waves;
     }
 
     private Optional<ChangePlan.Estimate> estimate() {
-        int waves = prospect.waves().size();
+        int waves = remaining.waves().size();
         Optional<Duration> measured =
-                waves == 0 ? Optional.empty() : lastWave().map(wave -> wave.multipliedBy(waves));
-        Duration rollout = measured.orElseGet(() -> waves == 0 ? Duration.ZERO : usual(waves));
+                waves == 0
+                        ? Optional.empty()
+                        : lastWaveDuration().map(wave -> wave.multipliedBy(waves));
+        Duration rollout =
+                measured.orElseGet(() -> waves == 0 ? Duration.ZERO : expectedDuration(waves));
         Duration steps =
                 scaling.stream()
-                        .map(expected -> usual(expected.step()))
+                        .map(expected -> expectedDuration(expected.step()))
                         .reduce(Duration.ZERO, Duration::plus);
         Duration soak =
-                holdsAtCanaries() ? pass.input().spec().rollout().soak().duration() : Duration.ZERO;
+                holdsAtCanaries()
+                        ? context.input().spec().rollout().soak().duration()
+                        : Duration.ZERO;
         return Optional.of(rollout.plus(steps).plus(soak))
                 .filter(Duration::isPositive)
                 .map(time -> new ChangePlan.Estimate(time, measured.isPresent()));
@@ -174,21 +189,22 @@ public final class Forecast {
 
     private boolean holdsAtCanaries() {
         boolean isPast =
-                pass.active()
-                        .filter(rollout -> rollout.revision().equals(pass.input().desired().id()))
+                context.active()
                         .filter(rollout ->
-                                pass.isRollback()
+                                rollout.revision().equals(context.input().desired().id()))
+                        .filter(rollout ->
+                                context.isRollback()
                                         || (rollout.hold() != null
                                                 && Promotions.hold(rollout).isEmpty()))
                         .isPresent();
-        return !prospect.waves().isEmpty()
+        return !remaining.waves().isEmpty()
                 && !isPast
-                && CanaryHold.applies(pass, prospect.strategy());
+                && CanaryHold.applies(context, remaining.strategy());
     }
 
     /** Returns the mean wave duration of the last completed rollout, including a share of its final gate. */
-    private Optional<Duration> lastWave() {
-        return pass.history().stream()
+    private Optional<Duration> lastWaveDuration() {
+        return context.history().stream()
                 .filter(ended -> ended.outcome() == RolloutOutcome.COMPLETE && ended.waves() > 0)
                 .findFirst()
                 .flatMap(ended ->
@@ -198,17 +214,17 @@ public final class Forecast {
     }
 
     /** Estimates from the gate settings. The final gate overlaps the last wave and adds only its excess. */
-    private Duration usual(int waves) {
-        TimeNetworkSpec spec = pass.input().spec();
-        return Gates.usualWait(spec, false)
+    private Duration expectedDuration(int waves) {
+        TimeNetworkSpec spec = context.input().spec();
+        return Gates.expectedWait(spec, false)
                 .plus(RESTART)
                 .multipliedBy(waves)
-                .plus(Gates.usualWait(spec, true).minus(Gates.usualWait(spec, false)));
+                .plus(Gates.expectedWait(spec, true).minus(Gates.expectedWait(spec, false)));
     }
 
     /** A registration or deregistration takes effect within two blocks. */
-    private Duration usual(ScalingStep step) {
-        Duration blocks = pass.input().blockInterval().multipliedBy(2);
+    private Duration expectedDuration(ScalingStep step) {
+        Duration blocks = context.input().blockInterval().multipliedBy(2);
         return switch (step) {
             case SYNCING, JOINING -> blocks.plus(RESTART);
             case LEAVING -> blocks;
@@ -216,35 +232,38 @@ public final class Forecast {
         };
     }
 
-    private static ChangePlan.Step step(Scaling.Expected expected) {
+    private static ChangePlan.Step step(Scaling.PendingStep expected) {
         Quorum quorum = expected.after().quorum();
         return new ChangePlan.Step(
-                expected.masternode().name(), expected.step(), quorum.members(), quorum.spare());
+                expected.masternode().name(),
+                expected.step(),
+                quorum.members(),
+                quorum.faultTolerance());
     }
 
-    private List<String> held() {
+    private List<String> blockers() {
         List<String> held = new ArrayList<>();
-        boolean isIdle = prospect.waves().isEmpty() && scaling.isEmpty();
-        if (pass.input().spec().rollout().paused() && !isIdle) {
+        boolean isIdle = remaining.waves().isEmpty() && scaling.isEmpty();
+        if (context.input().spec().rollout().paused() && !isIdle) {
             held.add("spec.rollout.paused blocks all changes until it is set to false");
         }
-        held.addAll(sleepers.words());
-        if (holdsAtCanaries() && pass.input().spec().rollout().promotion() == Promotion.MANUAL) {
+        held.addAll(hibernated.describeRefusals());
+        if (holdsAtCanaries() && context.input().spec().rollout().promotion() == Promotion.MANUAL) {
             held.add("the rollout holds at its canaries until timenet promote");
         }
-        if (!prospect.waves().isEmpty()) {
-            KnownRules.refusal(pass.input().previous(), pass.input().desired().image())
+        if (!remaining.waves().isEmpty()) {
+            KnownRules.refusal(context.input().previous(), context.input().desired().image())
                     .ifPresent(held::add);
-            MaintenanceWindow.opening(pass, pass.input().desired().id())
+            MaintenanceWindow.opening(context, context.input().desired().id())
                     .map("the waves wait for rollout.window, which opens "::concat)
                     .ifPresent(held::add);
         }
-        if (pass.failedRevision().filter(pass.input().desired().id()::equals).isPresent()) {
+        if (context.failedRevision().filter(context.input().desired().id()::equals).isPresent()) {
             held.add(
                     "%s failed on this network and is not retried: change the spec, or set rollout.restartAt"
-                            .formatted(pass.input().desired().image()));
+                            .formatted(context.input().desired().image()));
         }
-        RolloutInput end = scaling.isEmpty() ? pass.input() : scaling.getLast().after();
+        ReconcileInput end = scaling.isEmpty() ? context.input() : scaling.getLast().after();
         Roster left = end.roster();
         Stream.concat(
                         left.joining().stream().flatMap(one -> refusal(one, true).stream()),
@@ -254,20 +273,20 @@ public final class Forecast {
         boolean mayLeave = left.leaving().stream().anyMatch(one -> refusal(one, false).isEmpty());
         if (mayLeave) {
             held.add(
-                    Departures.refusal(pass.input())
-                            .or(end::question)
+                    Departures.refusal(context.input())
+                            .or(end::confirmationRequest)
                             .orElse(
                                     "a network never has fewer than three masternodes: "
-                                            + Words.few(names(left.leaving().stream()))
+                                            + MessageText.abbreviate(names(left.leaving().stream()))
                                             + " cannot leave"));
         }
         scaling.stream()
                 .flatMap(expected ->
-                        pass
+                        context
                                 .input()
-                                .enrolment()
-                                .obstacle(expected.masternode().name())
-                                .map(Obstacle::words)
+                                .registrations()
+                                .blocker(expected.masternode().name())
+                                .map(RegistrationBlocker::message)
                                 .stream())
                 .distinct()
                 .forEach(held::add);
@@ -275,32 +294,32 @@ public final class Forecast {
     }
 
     private Optional<String> refusal(Masternode masternode, boolean joins) {
-        return Admittance.refusal(pass.input().spec().chain(), masternode.tier(), joins);
+        return AdmissionPolicy.refusal(context.input().spec().chain(), masternode.tier(), joins);
     }
 
     private boolean losesData(Masternode masternode) {
-        TimeNetworkSpec spec = pass.input().spec();
+        TimeNetworkSpec spec = context.input().spec();
         return spec.masternodes().stream()
                 .filter(pool -> pool.name().equals(masternode.pool()))
                 .map(pool -> pool.storage().reclaimOn(spec.chain().network()))
                 .anyMatch(ReclaimPolicy.DELETE::equals);
     }
 
-    private List<String> permanent() {
+    private List<String> irreversibleEffects() {
         List<String> permanent = new ArrayList<>();
-        String image = pass.input().desired().image();
-        pass.stable()
+        String image = context.input().desired().image();
+        context.stable()
                 .map(Revision::image)
-                .filter(before -> !before.equals(image) && !prospect.waves().isEmpty())
+                .filter(before -> !before.equals(image) && !remaining.waves().isEmpty())
                 .ifPresent(before ->
                         permanent.add(
                                 "once all masternodes run %s, they may store what %s cannot read"
                                         .formatted(image, before)));
-        those(ScalingStep.REMOVING)
-                .map(Scaling.Expected::masternode)
+        stepsOf(ScalingStep.REMOVING)
+                .map(Scaling.PendingStep::masternode)
                 .filter(this::losesData)
                 .forEach(one -> permanent.add("the chain data of " + one.name() + " is deleted"));
-        those(ScalingStep.LEAVING)
+        stepsOf(ScalingStep.LEAVING)
                 .map(expected -> expected.masternode().name())
                 .forEach(name ->
                         permanent.add(name + " is deregistered: it must register again to return"));

@@ -4,12 +4,12 @@ import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.operator.rollout.gates.GateName;
 import io.timecoin.operator.rollout.gates.Gates;
+import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Outsider;
-import io.timecoin.operator.rollout.pass.Budget;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Transition;
-import io.timecoin.operator.rollout.pass.WaitReason;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -28,52 +28,56 @@ final class HaltedUpgrade {
     private HaltedUpgrade() {}
 
     /** Returns the transition that overrides the gates; empty if they decide as usual. */
-    static Optional<Transition> look(RolloutPass pass) {
-        if (pass.isRollback()
-                || pass.stable().isEmpty()
-                || pass.current().strategy() != RolloutStrategy.ALL_AT_ONCE
-                || !runsEverywhere(pass)) {
+    static Optional<Transition> evaluate(ReconcileContext context) {
+        if (context.isRollback()
+                || context.stable().isEmpty()
+                || context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
+                || !runsEverywhere(context)) {
             return Optional.empty();
         }
-        if (isRecovered(pass)) {
+        if (isRecovered(context)) {
             return Optional.of(new Transition.Succeed());
         }
-        if (!wasHalted(pass) || !lacksVoters(pass.network())) {
+        if (!wasHalted(context) || !lacksVoters(context.network())) {
             return Optional.empty();
         }
-        pass.change(next -> next.deadlineAt(null));
-        return Optional.of(pass.waitFor(Budget.advice(pass.network()), WaitReason.QUORUM_LOST));
+        context.change(next -> next.deadlineAt(null));
+        return Optional.of(
+                context.waitFor(
+                        QuorumBudget.describeWithAdvice(context.network()),
+                        WaitReason.QUORUM_LOST));
     }
 
-    private static boolean runsEverywhere(RolloutPass pass) {
-        return Gates.judge(
-                        Patience.trial(pass, FinalGate.judged(pass), false),
+    private static boolean runsEverywhere(ReconcileContext context) {
+        return Gates.evaluate(
+                        ProgressDeadline.gateContext(
+                                context, FinalGate.checkedNames(context), false),
                         EnumSet.of(GateName.VERSION))
                 .isPassed();
     }
 
     /** Whether the spec accepts a pending recovery, or the chain follows a rule set that the old image lacks. */
-    private static boolean isRecovered(RolloutPass pass) {
-        return pass.input().spec().acceptedRecoveries().stream()
+    private static boolean isRecovered(ReconcileContext context) {
+        return context.input().spec().acceptedRecoveries().stream()
                         .anyMatch(id ->
-                                RecoveryId.parse(id).height() > pass.network().height()
-                                        && wasHalted(pass))
-                || pass.stable()
+                                RecoveryId.parse(id).height() > context.network().height()
+                                        && wasHalted(context))
+                || context.stable()
                         .flatMap(stable ->
-                                KnownRules.refusal(pass.input().previous(), stable.image()))
+                                KnownRules.refusal(context.input().previous(), stable.image()))
                         .isPresent();
     }
 
     /** Whether the quorum was lost before any masternode restarted, and has not been back since. */
-    private static boolean wasHalted(RolloutPass pass) {
-        Instant lost = pass.input().chain().status().quorumLostSince();
-        Instant restarted = pass.current().waveStartedAt();
+    private static boolean wasHalted(ReconcileContext context) {
+        Instant lost = context.input().chain().status().quorumLostSince();
+        Instant restarted = context.current().waveStartedAt();
         return lost != null && restarted != null && !lost.isAfter(restarted);
     }
 
     /** Whether there would be no quorum even if every voter of the rollout were live. */
     private static boolean lacksVoters(Network network) {
-        long others = network.outsiders().stream().filter(Outsider::live).count();
-        return network.masternodes(network::isCounted).size() + others < network.quorum().votes();
+        long others = network.externalVoters().stream().filter(ExternalVoter::live).count();
+        return network.masternodes(network::isVoter).size() + others < network.quorum().votes();
     }
 }

@@ -5,7 +5,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.pass.RolloutPass;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -37,13 +37,14 @@ public final class KnownRules {
     }
 
     /** Adds the newest known rule set to the history records of the running revisions. */
-    static void note(RolloutPass pass) {
-        pass.amendHistory(past -> past.rules() == null ? noted(past, pass.network()) : past);
+    static void recordInHistory(ReconcileContext context) {
+        context.amendHistory(
+                past -> past.rules() == null ? withKnownRules(past, context.network()) : past);
     }
 
-    private static RolloutRecord noted(RolloutRecord past, Network network) {
+    private static RolloutRecord withKnownRules(RolloutRecord past, Network network) {
         return network.masternodes(one -> one.runs(past.revision())).stream()
-                .flatMap(one -> network.answer(one).stream())
+                .flatMap(one -> network.statusOf(one).stream())
                 .map(status -> past.withRules(status.rules().known()))
                 .findFirst()
                 .orElse(past);

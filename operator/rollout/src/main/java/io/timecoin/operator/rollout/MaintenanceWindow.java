@@ -2,7 +2,7 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.Weekday;
 import io.timecoin.crds.v1alpha1.spec.WindowSpec;
-import io.timecoin.operator.rollout.pass.RolloutPass;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * that are down, to a rollback, to a halted chain, or to the first start.
  */
 final class MaintenanceWindow {
-    private static final DateTimeFormatter FORM =
+    private static final DateTimeFormatter FORMAT =
             DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm VV", Locale.ENGLISH);
 
     /** The days to search; a weekly window opens at least once within them. */
@@ -37,18 +37,18 @@ final class MaintenanceWindow {
      *
      * @param target the ID of the target revision
      */
-    static Optional<String> opening(RolloutPass pass, String target) {
-        return Optional.ofNullable(pass.input().spec().rollout().window())
-                .filter(_ -> pass.stable().isPresent() && !pass.input().isHalted())
-                .filter(_ -> pass.active().isEmpty() || !pass.isRollback())
-                .filter(_ -> takesLive(pass, target))
-                .flatMap(window -> new MaintenanceWindow(window).opening(pass.now()))
-                .map(FORM::format);
+    static Optional<String> opening(ReconcileContext context, String target) {
+        return Optional.ofNullable(context.input().spec().rollout().window())
+                .filter(_ -> context.stable().isPresent() && !context.input().isHalted())
+                .filter(_ -> context.active().isEmpty() || !context.isRollback())
+                .filter(_ -> restartsLiveNode(context, target))
+                .flatMap(window -> new MaintenanceWindow(window).opening(context.now()))
+                .map(FORMAT::format);
     }
 
-    private static boolean takesLive(RolloutPass pass, String target) {
-        return !pass.network()
-                .masternodes(one -> !one.isAssigned(target) && pass.network().isLive(one))
+    private static boolean restartsLiveNode(ReconcileContext context, String target) {
+        return !context.network()
+                .masternodes(one -> !one.isAssigned(target) && context.network().isLive(one))
                 .isEmpty();
     }
 
@@ -70,11 +70,11 @@ final class MaintenanceWindow {
     /** Returns the opening times from a date on. A start in a daylight saving gap moves an hour later. */
     private Stream<ZonedDateTime> openings(LocalDate from) {
         return from.datesUntil(from.plusDays(DAYS_AHEAD))
-                .filter(this::isItsDay)
+                .filter(this::isScheduledDay)
                 .map(day -> day.atTime(LocalTime.parse(spec.start())).atZone(zone));
     }
 
-    private boolean isItsDay(LocalDate day) {
+    private boolean isScheduledDay(LocalDate day) {
         return spec.days().isEmpty()
                 || spec.days().contains(Weekday.valueOf(day.getDayOfWeek().name()));
     }

@@ -1,8 +1,8 @@
 package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Transition;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Transition;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -13,40 +13,40 @@ import java.time.Instant;
 final class PausedRollout {
     private PausedRollout() {}
 
-    static Transition hold(RolloutPass pass) {
-        return pass.active().isEmpty() && !pass.isRolloutDue()
-                ? RolloutEnd.settle(pass)
-                : hold(pass, "spec.rollout.paused to become false", false);
+    static Transition hold(ReconcileContext context) {
+        return context.active().isEmpty() && !context.isRolloutDue()
+                ? RolloutEnd.settle(context)
+                : hold(context, "spec.rollout.paused to become false", false);
     }
 
     /** Suspends the rollout during hibernation. A completed one is not finalized, because no node is running. */
-    static Transition sleep(RolloutPass pass) {
-        return hold(pass, "the network to resume", pass.stable().isPresent());
+    static Transition holdForHibernation(ReconcileContext context) {
+        return hold(context, "the network to resume", context.stable().isPresent());
     }
 
-    private static Transition hold(RolloutPass pass, String what, boolean resumes) {
-        pass.plan(Prospect.of(pass, resumes).waves());
-        if (pass.active().isEmpty()) {
+    private static Transition hold(ReconcileContext context, String what, boolean resumes) {
+        context.plan(RemainingWaves.of(context, resumes).waves());
+        if (context.active().isEmpty()) {
             return new Transition.Wait();
         }
-        Instant since = pass.current().pausedAt();
-        pass.change(
-                next -> next.pausedAt(since == null ? pass.now() : since).passes(0).baseline(null));
-        return pass.waitFor(what);
+        Instant since = context.current().pausedAt();
+        context.change(next ->
+                next.pausedAt(since == null ? context.now() : since).passes(0).baseline(null));
+        return context.waitFor(what);
     }
 
     /** Resumes the rollout, and extends every deadline by the duration of the pause. */
-    static void release(RolloutPass pass) {
-        RolloutStatus rollout = pass.current();
+    static void resume(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
         Instant since = rollout.pausedAt();
         if (since == null) {
             return;
         }
-        Duration held = Duration.between(since, pass.now());
-        CanaryHold.postpone(pass, held);
+        Duration held = Duration.between(since, context.now());
+        CanaryHold.extendSoak(context, held);
         Instant wave = rollout.waveStartedAt();
         Instant deadline = rollout.deadlineAt();
-        pass.change(next ->
+        context.change(next ->
                 next.pausedAt(null)
                         .waveStartedAt(wave == null ? null : wave.plus(held))
                         .deadlineAt(deadline == null ? null : deadline.plus(held)));

@@ -4,11 +4,11 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.network.Observed;
-import io.timecoin.operator.rollout.pass.Hibernation;
-import io.timecoin.operator.rollout.pass.RolloutInput;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Transition;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.reconcile.Hibernation;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.status.StatusBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * <tr><td>final gate<td>all gates pass: complete; a masternode lost the revision: upgrading; failure: as for upgrading
  * <tr><td>rolling back<td>no wave is left: final gate of the rollback; a gate fails: failed
  * <tr><td>final gate of the rollback<td>all gates pass: rolled back; failure: failed
- * <tr><td>failed<td>all gates pass later: complete or rolled back ({@link Recovery})
+ * <tr><td>failed<td>all gates pass later: complete or rolled back ({@link LateCompletion})
  * <tr><td>upgrading a halted chain<td>a quorum returns: the gates decide; a recovery: complete ({@link HaltedUpgrade})
  * <tr><td>any of these<td>the spec changes again: upgrading, from the running revisions
  * </table>
@@ -51,96 +51,104 @@ public final class Rollout {
      * @param now the platform's current time
      */
     public static Decision decide(
-            TimeNetwork desired, Observed observed, TimeNetworkStatus previous, Instant now) {
-        RolloutPass pass = new RolloutPass(RolloutInput.of(desired, observed, previous, now));
-        Transition next = begin(pass);
+            TimeNetwork desired, Observation observed, TimeNetworkStatus previous, Instant now) {
+        ReconcileContext context =
+                new ReconcileContext(ReconcileInput.of(desired, observed, previous, now));
+        Transition next = begin(context);
         while (!(next instanceof Transition.Wait)) {
-            next = follow(pass, next);
+            next = execute(context, next);
         }
-        Optional<ScalingStatus> scaling = Scaling.next(pass);
-        pass.sleepers(Bedtime.choose(pass));
-        Bedtime.end(pass);
-        KnownRules.note(pass);
+        Optional<ScalingStatus> scaling = Scaling.next(context);
+        context.hibernatedNodes(HibernationPlanner.plan(context));
+        HibernationPlanner.stopAllIfHibernating(context);
+        KnownRules.recordInHistory(context);
         TimeNetworkStatus status =
-                StatusBuilder.build(pass, scaling, desired.getMetadata().getGeneration());
-        if (desired.getSpec().rollout().paused() && !pass.network().masternodes().isEmpty()) {
+                StatusBuilder.build(context, scaling, desired.getMetadata().getGeneration());
+        if (desired.getSpec().rollout().paused() && !context.network().masternodes().isEmpty()) {
             ChangePlan plan = Forecast.of(desired, observed, previous, now, false);
             status = status.toBuilder().pending(plan.hasChanges() ? plan.pending() : null).build();
         }
-        Notices.tell(pass, status);
+        StatusEvents.emit(context, status);
         return new Decision(
-                pass.actions(),
+                context.actions(),
                 status,
-                pass.events(),
-                recheckAfter(pass, previous, status),
-                pass.gates());
+                context.events(),
+                recheckAfter(context, previous, status),
+                context.gates());
     }
 
-    private static Transition begin(RolloutPass pass) {
-        if (pass.network().masternodes().isEmpty()) {
+    private static Transition begin(ReconcileContext context) {
+        if (context.network().masternodes().isEmpty()) {
             return new Transition.Wait();
         }
-        if (pass.input().hibernation().isPresent()) {
-            return PausedRollout.sleep(pass);
+        if (context.input().hibernation().isPresent()) {
+            return PausedRollout.holdForHibernation(context);
         }
-        if (pass.input().spec().rollout().paused()) {
-            return PausedRollout.hold(pass);
+        if (context.input().spec().rollout().paused()) {
+            return PausedRollout.hold(context);
         }
-        if (pass.active().isEmpty()) {
-            if (!pass.isRolloutDue()) {
-                return Recovery.of(pass).orElseGet(() -> RolloutEnd.settle(pass));
+        if (context.active().isEmpty()) {
+            if (!context.isRolloutDue()) {
+                return LateCompletion.of(context).orElseGet(() -> RolloutEnd.settle(context));
             }
-            pass.opening(MaintenanceWindow.opening(pass, pass.input().desired().id()));
-            return pass.opening().isPresent() ? PausedRollout.hold(pass) : RolloutStart.begin(pass);
+            context.windowOpening(
+                    MaintenanceWindow.opening(context, context.input().desired().id()));
+            return context.windowOpening().isPresent()
+                    ? PausedRollout.hold(context)
+                    : RolloutStart.begin(context);
         }
-        PausedRollout.release(pass);
-        CanaryHold.forgetStalePromotion(pass);
-        pass.change(next -> next.missedSlots(missedSlots(pass)));
-        boolean isWanted = pass.current().revision().equals(pass.input().desired().id());
-        return isWanted ? new Transition.Look() : RolloutStart.supersede(pass);
+        PausedRollout.resume(context);
+        CanaryHold.clearStalePromotion(context);
+        context.change(next -> next.missedSlots(missedSlots(context)));
+        boolean isWanted = context.current().revision().equals(context.input().desired().id());
+        return isWanted ? new Transition.Evaluate() : RolloutStart.supersede(context);
     }
 
-    private static Transition follow(RolloutPass pass, Transition transition) {
+    private static Transition execute(ReconcileContext context, Transition transition) {
         return switch (transition) {
             case Transition.Wait wait -> wait;
-            case Transition.Look() -> look(pass);
-            case Transition.NextWave() -> Waves.next(pass);
-            case Transition.ToFinalGate(boolean keepSamples) -> FinalGate.enter(pass, keepSamples);
+            case Transition.Evaluate() -> evaluate(context);
+            case Transition.NextWave() -> Waves.next(context);
+            case Transition.ToFinalGate(boolean keepSamples) ->
+                    FinalGate.enter(context, keepSamples);
             case Transition.Succeed() ->
-                    pass.isRollback() ? RolloutEnd.rolledBack(pass) : RolloutEnd.complete(pass);
-            case Transition.Fail fail -> Failure.of(pass, fail);
+                    context.isRollback()
+                            ? RolloutEnd.rolledBack(context)
+                            : RolloutEnd.complete(context);
+            case Transition.Fail fail -> RolloutFailureHandler.handle(context, fail);
         };
     }
 
-    private static Transition look(RolloutPass pass) {
-        return switch (pass.current().step()) {
+    private static Transition evaluate(ReconcileContext context) {
+        return switch (context.current().step()) {
             case UPGRADING, ROLLING_BACK ->
-                    pass.current().strategy() == null
-                            ? RolloutStart.decideStrategy(pass)
-                            : HaltedUpgrade.look(pass).orElseGet(() -> Waves.look(pass));
+                    context.current().strategy() == null
+                            ? RolloutStart.decideStrategy(context)
+                            : HaltedUpgrade.evaluate(context)
+                                    .orElseGet(() -> Waves.evaluate(context));
             case FINAL_GATE, FINAL_GATE_OF_ROLLBACK ->
-                    HaltedUpgrade.look(pass).orElseGet(() -> FinalGate.look(pass));
+                    HaltedUpgrade.evaluate(context).orElseGet(() -> FinalGate.evaluate(context));
             case PAUSED, COMPLETE, ROLLED_BACK, FAILED -> new Transition.Wait();
         };
     }
 
-    private static long missedSlots(RolloutPass pass) {
-        return pass.current().missedSlots() + pass.input().newlyMissedSlots();
+    private static long missedSlots(ReconcileContext context) {
+        return context.current().missedSlots() + context.input().newlyMissedSlots();
     }
 
-    /** Returns zero after a new wave or scaling step, so that it is acted on; otherwise see {@link NextLook}. */
+    /** Returns zero after a new wave or scaling step, so that it is acted on; otherwise see {@link RequeuePolicy}. */
     private static Duration recheckAfter(
-            RolloutPass pass, TimeNetworkStatus previous, TimeNetworkStatus next) {
-        List<String> named = named(next);
-        boolean newIntent = !named.isEmpty() && !named.equals(named(previous));
+            ReconcileContext context, TimeNetworkStatus previous, TimeNetworkStatus next) {
+        List<String> named = currentWave(next);
+        boolean newIntent = !named.isEmpty() && !named.equals(currentWave(previous));
         boolean newScaling = !Scaling.intent(next).equals(Scaling.intent(previous));
-        return (newIntent || newScaling) && !pass.input().spec().rollout().paused()
+        return (newIntent || newScaling) && !context.input().spec().rollout().paused()
                 ? Duration.ZERO
-                : NextLook.after(pass);
+                : RequeuePolicy.delay(context);
     }
 
     /** Returns the masternodes of the current wave; none once the rollout has ended. */
-    private static List<String> named(TimeNetworkStatus status) {
+    private static List<String> currentWave(TimeNetworkStatus status) {
         return Optional.ofNullable(status.rollout())
                 .map(RolloutStatus::upgrading)
                 .orElse(List.of());

@@ -6,11 +6,11 @@ import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Transition;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,28 +23,30 @@ final class RolloutEnd {
 
     private RolloutEnd() {}
 
-    static Transition complete(RolloutPass pass) {
-        RolloutStatus rollout = pass.current();
-        pass.change(next -> next.failure(null));
-        end(pass, RolloutStep.COMPLETE, RolloutOutcome.COMPLETE);
-        pass.stable(Revision.of(rollout.revision(), rollout.image()));
-        pass.tell(
+    static Transition complete(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        context.change(next -> next.failure(null));
+        end(context, RolloutStep.COMPLETE, RolloutOutcome.COMPLETE);
+        context.stable(Revision.of(rollout.revision(), rollout.image()));
+        context.emit(
                 EventReason.ROLLOUT_COMPLETE,
                 "%s runs on %s after %s in %s; %s missed"
                         .formatted(
                                 rollout.image(),
-                                Words.count(pass.network().masternodes().size(), "masternode"),
-                                Words.count(rollout.wave(), "wave"),
-                                Words.of(Duration.between(rollout.startedAt(), pass.now())),
-                                Words.count(rollout.missedSlots(), "slot")));
+                                MessageText.count(
+                                        context.network().masternodes().size(), "masternode"),
+                                MessageText.count(rollout.wave(), "wave"),
+                                MessageText.of(
+                                        Duration.between(rollout.startedAt(), context.now())),
+                                MessageText.count(rollout.missedSlots(), "slot")));
         return new Transition.Wait();
     }
 
-    static Transition rolledBack(RolloutPass pass) {
-        RolloutStatus rollout = pass.current();
-        String restored = pass.target().image();
-        end(pass, RolloutStep.ROLLED_BACK, RolloutOutcome.ROLLED_BACK);
-        pass.tell(
+    static Transition rolledBack(ReconcileContext context) {
+        RolloutStatus rollout = context.current();
+        String restored = context.target().image();
+        end(context, RolloutStep.ROLLED_BACK, RolloutOutcome.ROLLED_BACK);
+        context.emit(
                 EventReason.ROLLED_BACK,
                 "%s runs again; %s failed: %s"
                         .formatted(restored, rollout.image(), rollout.failure()));
@@ -52,8 +54,8 @@ final class RolloutEnd {
     }
 
     /** Ends the rollout in progress; nothing more happens until the spec changes. */
-    static Transition end(RolloutPass pass, RolloutStep step, RolloutOutcome outcome) {
-        pass.change(next ->
+    static Transition end(ReconcileContext context, RolloutStep step, RolloutOutcome outcome) {
+        context.change(next ->
                 next.step(step)
                         .upgrading(List.of())
                         .waitingFor(null)
@@ -62,35 +64,36 @@ final class RolloutEnd {
                         .baseline(null)
                         .gates(List.of())
                         .deadlineAt(null)
-                        .completedAt(pass.now()));
-        pass.rollout().map(ended -> record(pass, ended, outcome)).ifPresent(pass::record);
+                        .completedAt(context.now()));
+        context.rollout().map(ended -> record(context, ended, outcome)).ifPresent(context::record);
         return new Transition.Wait();
     }
 
     /** Runs between rollouts: finalizes a just completed one, and clears a failed revision that left the spec. */
-    static Transition settle(RolloutPass pass) {
-        String desired = pass.input().desired().id();
-        if (pass.failedRevision().filter(failed -> !failed.equals(desired)).isPresent()) {
-            pass.forgetFailure();
+    static Transition settle(ReconcileContext context) {
+        String desired = context.input().desired().id();
+        if (context.failedRevision().filter(failed -> !failed.equals(desired)).isPresent()) {
+            context.clearFailedRevision();
         }
-        pass.rollout()
+        context.rollout()
                 .filter(last -> last.step() == RolloutStep.COMPLETE && last.finalizedAt() == null)
-                .ifPresent(last -> finalize(pass, last));
+                .ifPresent(last -> finalize(context, last));
         return new Transition.Wait();
     }
 
-    private static void finalize(RolloutPass pass, RolloutStatus rollout) {
+    private static void finalize(ReconcileContext context, RolloutStatus rollout) {
         Instant completed = Optional.ofNullable(rollout.completedAt()).orElse(rollout.startedAt());
-        if (!pass.now().isBefore(completed.plus(FINALIZE_FOR))) {
-            pass.change(next -> next.finalizedAt(pass.now()));
+        if (!context.now().isBefore(completed.plus(FINALIZE_FOR))) {
+            context.change(next -> next.finalizedAt(context.now()));
         }
-        pass.network()
+        context.network()
                 .masternodes()
-                .forEach(one -> pass.act(new Action.FinalizeUpgrade(one.name())));
+                .forEach(one -> context.addAction(new Action.FinalizeUpgrade(one.name())));
     }
 
-    static RolloutRecord record(RolloutPass pass, RolloutStatus ended, RolloutOutcome outcome) {
-        Duration took = Duration.between(ended.startedAt(), pass.now());
+    static RolloutRecord record(
+            ReconcileContext context, RolloutStatus ended, RolloutOutcome outcome) {
+        Duration took = Duration.between(ended.startedAt(), context.now());
         return new RolloutRecord(
                 ended.revision(),
                 ended.image(),

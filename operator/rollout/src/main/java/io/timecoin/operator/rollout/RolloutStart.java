@@ -8,17 +8,17 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.rollout.network.ChainLiveness;
 import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.network.Standing;
-import io.timecoin.operator.rollout.pass.Budget;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.Promotions;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Transition;
 import io.timecoin.operator.rollout.plan.Planner;
 import io.timecoin.operator.rollout.plan.WaveLimits;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -38,115 +38,119 @@ final class RolloutStart {
 
     private RolloutStart() {}
 
-    static Transition begin(RolloutPass pass) {
-        return begin(pass, _ -> true);
+    static Transition begin(ReconcileContext context) {
+        return begin(context, _ -> true);
     }
 
     /** Replaces the rollout in progress. A masternode that was live when that one began is not excused. */
-    static Transition supersede(RolloutPass pass) {
-        RolloutStatus old = pass.current();
+    static Transition supersede(ReconcileContext context) {
+        RolloutStatus old = context.current();
         String failure = old.failure() == null ? "the spec changed" : old.failure();
-        pass.record(
+        context.record(
                 RolloutEnd.record(
-                        pass, old.toBuilder().failure(failure).build(), RolloutOutcome.SUPERSEDED));
-        pass.tell(
+                        context,
+                        old.toBuilder().failure(failure).build(),
+                        RolloutOutcome.SUPERSEDED));
+        context.emit(
                 EventReason.ROLLOUT_SUPERSEDED,
                 "%s is superseded by %s in wave %d of %d"
                         .formatted(
                                 old.image(),
-                                pass.input().desired().image(),
+                                context.input().desired().image(),
                                 old.wave(),
                                 old.waves()));
-        return begin(pass, one -> old.excused().contains(one.name()));
+        return begin(context, one -> old.excused().contains(one.name()));
     }
 
-    private static Transition begin(RolloutPass pass, Predicate<Masternode> mayBeExcused) {
-        Revision desired = pass.input().desired();
-        pass.forgetFailure();
-        pass.set(
+    private static Transition begin(ReconcileContext context, Predicate<Masternode> mayBeExcused) {
+        Revision desired = context.input().desired();
+        context.clearFailedRevision();
+        context.set(
                 RolloutStatus.builder(
-                                desired.id(), desired.image(), RolloutStep.UPGRADING, pass.now())
-                        .from(pass.stable().map(Revision::image).orElse(null))
-                        .stalePromotion(pass.input().annotations().get(Promotions.ANNOTATION))
+                                desired.id(), desired.image(), RolloutStep.UPGRADING, context.now())
+                        .from(context.stable().map(Revision::image).orElse(null))
+                        .stalePromotion(context.input().annotations().get(Promotions.ANNOTATION))
                         .excused(
-                                pass.network().masternodes(one -> isDown(pass, one)).stream()
+                                context.network().masternodes(one -> isDown(context, one)).stream()
                                         .filter(mayBeExcused)
                                         .map(Masternode::name)
                                         .toList())
                         .build());
-        return KnownRules.refusal(pass.input().previous(), desired.image())
+        return KnownRules.refusal(context.input().previous(), desired.image())
                 .<Transition>map(Transition.Fail::new)
-                .orElseGet(Transition.Look::new);
+                .orElseGet(Transition.Evaluate::new);
     }
 
-    private static boolean isDown(RolloutPass pass, Masternode masternode) {
-        Standing standing = pass.network().standing(masternode);
-        return standing == Standing.DOWN || standing == Standing.IMPAIRED;
+    private static boolean isDown(ReconcileContext context, Masternode masternode) {
+        NodeLiveness liveness = context.network().liveness(masternode);
+        return liveness == NodeLiveness.DOWN || liveness == NodeLiveness.IMPAIRED;
     }
 
     /** Chooses the strategy, or waits while the chain's liveness is in doubt. */
-    static Transition decideStrategy(RolloutPass pass) {
-        boolean needsNoBlocks = needsNoBlocks(pass);
-        if (!needsNoBlocks && pass.input().chain().liveness() == ChainLiveness.DOUBTFUL) {
-            return pass.waitFor(Budget.words(pass.network()));
+    static Transition decideStrategy(ReconcileContext context) {
+        boolean needsNoBlocks = needsNoBlocks(context);
+        if (!needsNoBlocks && context.input().chain().liveness() == ChainLiveness.DOUBTFUL) {
+            return context.waitFor(QuorumBudget.describe(context.network()));
         }
-        pass.change(next -> next.strategy(strategy(pass)));
+        context.change(next -> next.strategy(strategy(context)));
         if (needsNoBlocks) {
-            pass.change(next -> next.excused(List.of()));
+            context.change(next -> next.excused(List.of()));
         }
-        announce(pass, isFirstStart(pass));
+        emitStartEvents(context, isFirstStart(context));
         return new Transition.NextWave();
     }
 
     /** The strategy of a rollout that begins now. */
-    static RolloutStrategy strategy(RolloutPass pass) {
-        return needsNoBlocks(pass)
+    static RolloutStrategy strategy(ReconcileContext context) {
+        return needsNoBlocks(context)
                 ? RolloutStrategy.ALL_AT_ONCE
-                : pass.input().spec().rollout().strategy();
+                : context.input().spec().rollout().strategy();
     }
 
     /** Whether there is no block production to protect. */
-    private static boolean needsNoBlocks(RolloutPass pass) {
-        return isFirstStart(pass) || pass.input().isHalted();
+    private static boolean needsNoBlocks(ReconcileContext context) {
+        return isFirstStart(context) || context.input().isHalted();
     }
 
-    private static boolean isFirstStart(RolloutPass pass) {
-        return pass.stable().isEmpty() && pass.network().live() < pass.network().quorum().votes();
+    private static boolean isFirstStart(ReconcileContext context) {
+        return context.stable().isEmpty()
+                && context.network().live() < context.network().quorum().votes();
     }
 
-    private static void announce(RolloutPass pass, boolean firstStart) {
-        WaveLimits limits = pass.limits();
-        List<List<String>> waves = Planner.plan(pass.network(), pass.current().revision(), limits);
+    private static void emitStartEvents(ReconcileContext context, boolean firstStart) {
+        WaveLimits limits = context.limits();
+        List<List<String>> waves =
+                Planner.plan(context.network(), context.current().revision(), limits);
         String how =
                 switch (limits.strategy()) {
-                    case PARALLEL, ONE_BY_ONE -> "in " + Words.count(waves.size(), "wave");
+                    case PARALLEL, ONE_BY_ONE -> "in " + MessageText.count(waves.size(), "wave");
                     case ALL_AT_ONCE -> "all at once" + (firstStart ? ", the first start" : "");
                 };
-        pass.tell(
+        context.emit(
                 EventReason.ROLLOUT_STARTED,
                 "%s rolls out to %s %s%s"
                         .formatted(
-                                pass.current().image(),
-                                Words.count(
+                                context.current().image(),
+                                MessageText.count(
                                         waves.stream().mapToInt(List::size).sum(), "masternode"),
                                 how,
-                                pass.input().isHalted() && !firstStart
+                                context.input().isHalted() && !firstStart
                                         ? ": the chain has halted already"
                                         : ""));
-        Quorum quorum = pass.network().quorum();
+        Quorum quorum = context.network().quorum();
         if (limits.strategy() == RolloutStrategy.PARALLEL
-                && limits.exceeds(quorum, pass.network().masternodes().size())) {
-            pass.tell(
+                && limits.exceeds(quorum, context.network().masternodes().size())) {
+            context.emit(
                     EventReason.BUDGET_CLAMPED,
                     "maxUnavailable is %s, but a quorum of %d can tolerate losing %d of %d masternodes: waves are limited to that"
                             .formatted(
                                     limits.maxUnavailable(),
                                     quorum.votes(),
-                                    quorum.spare(),
+                                    quorum.faultTolerance(),
                                     quorum.members()));
         }
-        if (pass.input().spec().masternodes().stream().allMatch(RolloutStart::prunes)) {
-            pass.tell(
+        if (context.input().spec().masternodes().stream().allMatch(RolloutStart::prunes)) {
+            context.emit(
                     EventReason.HISTORY_PRUNED,
                     "every pool sets %s: a new masternode can start only from a backup or snapshot; remove it from one pool"
                             .formatted(KEEP_BLOCKS));

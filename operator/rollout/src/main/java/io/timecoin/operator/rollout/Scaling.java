@@ -7,15 +7,15 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Obstacle;
+import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.Roster;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.pass.Admittance;
-import io.timecoin.operator.rollout.pass.Budget;
-import io.timecoin.operator.rollout.pass.Departures;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.RolloutInput;
-import io.timecoin.operator.rollout.pass.RolloutPass;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
+import io.timecoin.operator.rollout.reconcile.Departures;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,36 +44,36 @@ final class Scaling {
      *
      * @param after the input once the step is done
      */
-    record Expected(Masternode masternode, ScalingStep step, RolloutInput after) {}
+    record PendingStep(Masternode masternode, ScalingStep step, ReconcileInput after) {}
 
     /**
      * Performs the next step.
      *
      * @return the scaling status of the masternode that is joining or leaving, if any
      */
-    static Optional<ScalingStatus> next(RolloutPass pass) {
-        Optional<ScalingStatus> stored = Optional.ofNullable(pass.input().previous().scaling());
-        Optional<String> hold = hold(pass);
+    static Optional<ScalingStatus> next(ReconcileContext context) {
+        Optional<ScalingStatus> stored = Optional.ofNullable(context.input().previous().scaling());
+        Optional<String> hold = blockedBy(context);
         if (hold.isPresent()) {
             return stored.map(known -> waiting(known, hold.get()));
         }
-        stored.ifPresent(before -> tellIfDone(pass, before));
-        return handingOver(pass.input(), stored)
-                .or(() -> choose(pass.input(), stored))
-                .map(chosen -> step(pass, chosen, stored));
+        stored.ifPresent(before -> emitIfDone(context, before));
+        return handingOver(context.input(), stored)
+                .or(() -> choose(context.input(), stored))
+                .map(chosen -> step(context, chosen, stored));
     }
 
     /** Returns all pending steps in order, assuming that each succeeds. */
-    static List<Expected> expected(RolloutInput input) {
+    static List<PendingStep> expected(ReconcileInput input) {
         Optional<ScalingStatus> stored = Optional.ofNullable(input.previous().scaling());
-        List<Expected> changes = new ArrayList<>();
-        RolloutInput next = input;
+        List<PendingStep> changes = new ArrayList<>();
+        ReconcileInput next = input;
         Optional<Masternode> chosen = choose(next, stored);
         while (chosen.isPresent()) {
             ScalingStep step = stepOf(next.roster(), chosen.get());
             next = next.after(chosen.get());
             if (step != ScalingStep.REMOVING || !Roster.isWanted(input.spec(), chosen.get())) {
-                changes.add(new Expected(chosen.get(), step, next));
+                changes.add(new PendingStep(chosen.get(), step, next));
             }
             chosen = choose(next, stored);
         }
@@ -86,40 +86,38 @@ final class Scaling {
                 .map(scaling -> scaling.masternode() + " " + scaling.step());
     }
 
-    private static Optional<String> hold(RolloutPass pass) {
-        if (pass.input().hibernation().isPresent()) {
+    private static Optional<String> blockedBy(ReconcileContext context) {
+        if (context.input().hibernation().isPresent()) {
             return Optional.of("the network to resume");
         }
-        if (!pass.input().roster().isKnown() || pass.stable().isEmpty()) {
+        if (!context.input().roster().isKnown() || context.stable().isEmpty()) {
             return Optional.of("a node to report the chain's state");
         }
-        if (pass.input().spec().rollout().paused()) {
+        if (context.input().spec().rollout().paused()) {
             return Optional.of("spec.rollout.paused to become false");
         }
-        if (pass.active().isPresent() || pass.isRolloutDue()) {
+        if (context.active().isPresent() || context.isRolloutDue()) {
             return Optional.of("the rollout to end");
         }
-        return pass.input().isHalted() || pass.network().lacksQuorum()
+        return context.input().isHalted() || context.network().lacksQuorum()
                 ? Optional.of("block production to resume")
                 : Optional.empty();
     }
 
     /** Emits an event if the registration or deregistration took effect since the status was stored. */
-    private static void tellIfDone(RolloutPass pass, ScalingStatus before) {
+    private static void emitIfDone(ReconcileContext context, ScalingStatus before) {
         String name = before.masternode();
-        boolean counted = isAmong(pass.input().roster().counted(), name);
-        String quorum = Budget.words(pass.network());
+        boolean counted = isAmong(context.input().roster().registered(), name);
+        String quorum = QuorumBudget.describe(context.network());
         switch (before.step()) {
             case SYNCING, JOINING -> {
                 if (counted) {
-                    pass.tell(EventReason.MASTERNODE_JOINED, name + " is registered; " + quorum);
+                    context.emit(EventReason.MASTERNODE_JOINED, name + " is registered; " + quorum);
                 }
             }
             case LEAVING -> {
                 if (!counted) {
-                    pass.tell(
-                            EventReason.MASTERNODE_LEFT,
-                            name + " is deregistered; " + quorum);
+                    context.emit(EventReason.MASTERNODE_LEFT, name + " is deregistered; " + quorum);
                 }
             }
             case REMOVING -> {}
@@ -128,7 +126,7 @@ final class Scaling {
 
     /** The masternode that has just left and stays as a full node, until the chain has its locks. */
     private static Optional<Masternode> handingOver(
-            RolloutInput input, Optional<ScalingStatus> stored) {
+            ReconcileInput input, Optional<ScalingStatus> stored) {
         Optional<ScalingStatus> departure =
                 stored.filter(known ->
                         known.step() == ScalingStep.LEAVING
@@ -140,15 +138,14 @@ final class Scaling {
     }
 
     /** A change in progress finishes first, unless it is a blocked departure; then come additions, then departures. */
-    private static Optional<Masternode> choose(RolloutInput input, Optional<ScalingStatus> stored) {
+    private static Optional<Masternode> choose(
+            ReconcileInput input, Optional<ScalingStatus> stored) {
         Roster roster = input.roster();
         List<Masternode> all = new ArrayList<>(roster.gone());
-        roster.joining().stream().filter(one -> may(input, one, true)).forEach(all::add);
+        roster.joining().stream().filter(one -> isAdmitted(input, one, true)).forEach(all::add);
         all.addAll(leavers(input, stored));
         Predicate<Masternode> isBlocked =
-                one ->
-                        roster.leaving().contains(one)
-                                && Departures.obstacle(input, one).isPresent();
+                one -> roster.leaving().contains(one) && Departures.blocker(input, one).isPresent();
         return all.stream()
                 .min(
                         Comparator.comparing(isBlocked::test)
@@ -156,14 +153,15 @@ final class Scaling {
     }
 
     /** Standbys first, which would otherwise take the seats; within a pool, the highest ordinal first. */
-    private static List<Masternode> leavers(RolloutInput input, Optional<ScalingStatus> stored) {
+    private static List<Masternode> leavers(ReconcileInput input, Optional<ScalingStatus> stored) {
         Network network = input.network();
-        boolean isHeld = input.question().isPresent() || Departures.refusal(input).isPresent();
-        boolean hasSpareSeat = input.quorum().members() > Departures.LEAST_VOTERS;
+        boolean isHeld =
+                input.confirmationRequest().isPresent() || Departures.refusal(input).isPresent();
+        boolean hasSpareSeat = input.quorum().members() > Departures.MIN_VOTERS;
         return input.roster().leaving().reversed().stream()
                 .filter(one -> hasSpareSeat || network.isStandby(one))
                 .filter(one -> !isHeld || isStored(one, stored))
-                .filter(one -> may(input, one, false))
+                .filter(one -> isAdmitted(input, one, false))
                 .sorted(Comparator.comparing(one -> !network.isStandby(one)))
                 .toList();
     }
@@ -172,24 +170,25 @@ final class Scaling {
         return stored.filter(known -> known.masternode().equals(masternode.name())).isPresent();
     }
 
-    private static boolean may(RolloutInput input, Masternode masternode, boolean join) {
-        return Admittance.refusal(input.spec().chain(), masternode.tier(), join).isEmpty();
+    private static boolean isAdmitted(ReconcileInput input, Masternode masternode, boolean join) {
+        return AdmissionPolicy.refusal(input.spec().chain(), masternode.tier(), join).isEmpty();
     }
 
     private static ScalingStatus step(
-            RolloutPass pass, Masternode chosen, Optional<ScalingStatus> stored) {
-        ScalingStep step = stepOf(pass, chosen);
+            ReconcileContext context, Masternode chosen, Optional<ScalingStatus> stored) {
+        ScalingStep step = stepOf(context, chosen);
         Optional<ScalingStatus> same =
                 stored.filter(
                         known -> known.masternode().equals(chosen.name()) && known.step() == step);
-        same.flatMap(_ -> action(pass, chosen, step)).ifPresent(pass::act);
-        Instant since = same.map(ScalingStatus::since).orElse(pass.now());
-        return new ScalingStatus(chosen.name(), step, since, words(pass.input(), chosen, step));
+        same.flatMap(_ -> action(context, chosen, step)).ifPresent(context::addAction);
+        Instant since = same.map(ScalingStatus::since).orElse(context.now());
+        return new ScalingStatus(
+                chosen.name(), step, since, describeWait(context.input(), chosen, step));
     }
 
-    private static ScalingStep stepOf(RolloutPass pass, Masternode chosen) {
-        ScalingStep step = stepOf(pass.input().roster(), chosen);
-        boolean follows = isAssigned(pass, chosen) && isSynced(pass.input(), chosen);
+    private static ScalingStep stepOf(ReconcileContext context, Masternode chosen) {
+        ScalingStep step = stepOf(context.input().roster(), chosen);
+        boolean follows = isAssigned(context, chosen) && isSynced(context.input(), chosen);
         boolean registers = chosen.tier() != Tier.NONE && follows;
         return step == ScalingStep.JOINING && !registers ? ScalingStep.SYNCING : step;
     }
@@ -201,12 +200,12 @@ final class Scaling {
         return roster.joining().contains(chosen) ? ScalingStep.JOINING : ScalingStep.REMOVING;
     }
 
-    private static boolean isAssigned(RolloutPass pass, Masternode masternode) {
-        return pass.stable().filter(stable -> masternode.isAssigned(stable.id())).isPresent();
+    private static boolean isAssigned(ReconcileContext context, Masternode masternode) {
+        return context.stable().filter(stable -> masternode.isAssigned(stable.id())).isPresent();
     }
 
     /** A network whose masternodes have all left has no other node to compare with. */
-    private static boolean isSynced(RolloutInput input, Masternode masternode) {
+    private static boolean isSynced(ReconcileInput input, Masternode masternode) {
         Network network = input.network();
         return masternode
                 .status()
@@ -220,34 +219,36 @@ final class Scaling {
                 .isPresent();
     }
 
-    private static Optional<Action> action(RolloutPass pass, Masternode chosen, ScalingStep step) {
+    private static Optional<Action> action(
+            ReconcileContext context, Masternode chosen, ScalingStep step) {
         return switch (step) {
             case SYNCING ->
-                    pass.stable()
+                    context.stable()
                             .filter(stable -> !chosen.isAssigned(stable.id()))
                             .map(stable -> new Action.Assign(chosen.name(), stable.id(), false));
             case JOINING -> Optional.of(new Action.Register(chosen.name()));
             case LEAVING ->
-                    departureWait(pass.input(), chosen).isPresent()
+                    departureWait(context.input(), chosen).isPresent()
                             ? Optional.empty()
                             : Optional.of(new Action.Deregister(chosen.name()));
             case REMOVING ->
-                    Departures.handover(pass.input(), chosen).isPresent()
+                    Departures.handover(context.input(), chosen).isPresent()
                             ? Optional.empty()
                             : Optional.of(new Action.Remove(chosen.name()));
         };
     }
 
     /** Why no deregistration is sent now. Another one during the wait for a motion would only cost a fee. */
-    private static Optional<String> departureWait(RolloutInput input, Masternode leaver) {
-        return Departures.obstacle(input, leaver)
+    private static Optional<String> departureWait(ReconcileInput input, Masternode leaver) {
+        return Departures.blocker(input, leaver)
                 .or(() ->
                         Optional.of("the motion that releases its seat")
                                 .filter(_ -> Departures.awaitsMotion(input, leaver)));
     }
 
-    private static String words(RolloutInput input, Masternode chosen, ScalingStep step) {
-        Optional<String> obstacle = input.enrolment().obstacle(chosen.name()).map(Obstacle::words);
+    private static String describeWait(ReconcileInput input, Masternode chosen, ScalingStep step) {
+        Optional<String> obstacle =
+                input.registrations().blocker(chosen.name()).map(RegistrationBlocker::message);
         return switch (step) {
             case SYNCING ->
                     chosen.status()

@@ -2,18 +2,18 @@ package io.timecoin.operator.rollout;
 
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.gates.GateContext;
 import io.timecoin.operator.rollout.gates.Sampling;
-import io.timecoin.operator.rollout.gates.Trial;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.pass.Budget;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.RolloutPass;
-import io.timecoin.operator.rollout.pass.Transition;
-import io.timecoin.operator.rollout.pass.WaitReason;
 import io.timecoin.operator.rollout.plan.Planner;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -35,37 +35,40 @@ import java.util.TreeSet;
 final class Waves {
     private Waves() {}
 
-    static Transition look(RolloutPass pass) {
-        if (Patience.hasLostQuorum(pass)) {
-            return new Transition.Fail(Budget.words(pass.network()));
+    static Transition evaluate(ReconcileContext context) {
+        if (ProgressDeadline.hasLostQuorum(context)) {
+            return new Transition.Fail(QuorumBudget.describe(context.network()));
         }
-        if (pass.isRollback()
-                && pass.current().strategy() != RolloutStrategy.ALL_AT_ONCE
-                && pass.input().isHalted()) {
-            pass.change(next -> next.strategy(RolloutStrategy.ALL_AT_ONCE).upgrading(List.of()));
+        if (context.isRollback()
+                && context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
+                && context.input().isHalted()) {
+            context.change(next -> next.strategy(RolloutStrategy.ALL_AT_ONCE).upgrading(List.of()));
         }
-        return pass.current().upgrading().isEmpty() ? new Transition.NextWave() : goOn(pass);
+        return context.current().upgrading().isEmpty()
+                ? new Transition.NextWave()
+                : advance(context);
     }
 
     /** Plans the next wave and records it in the status. */
-    static Transition next(RolloutPass pass) {
-        List<List<String>> waves = Planner.plan(pass.network(), pass.target().id(), pass.limits());
+    static Transition next(ReconcileContext context) {
+        List<List<String>> waves =
+                Planner.plan(context.network(), context.target().id(), context.limits());
         if (waves.isEmpty()) {
             return new Transition.ToFinalGate(false);
         }
         List<String> first = waves.getFirst();
         if (first.isEmpty()) {
-            return waitForBudget(pass);
+            return waitForBudget(context);
         }
-        Optional<String> opening = MaintenanceWindow.opening(pass, pass.target().id());
+        Optional<String> opening = MaintenanceWindow.opening(context, context.target().id());
         if (opening.isPresent()) {
-            pass.change(next -> next.deadlineAt(null));
-            return pass.waitFor(
+            context.change(next -> next.deadlineAt(null));
+            return context.waitFor(
                     "rollout.window, which opens " + opening.get(), WaitReason.OUTSIDE_WINDOW);
         }
-        int wave = pass.current().wave() + 1;
-        int last = pass.current().wave() + waves.size();
-        pass.change(next ->
+        int wave = context.current().wave() + 1;
+        int last = context.current().wave() + waves.size();
+        context.change(next ->
                 next.wave(wave)
                         .waves(last)
                         .upgrading(first)
@@ -73,178 +76,185 @@ final class Waves {
                         .sampledAt(null)
                         .baseline(null)
                         .gates(List.of())
-                        .waveStartedAt(pass.now())
+                        .waveStartedAt(context.now())
                         .deadlineAt(null));
-        pass.tell(
+        context.emit(
                 EventReason.WAVE_STARTED,
                 "wave %d of %d: %s to %s; %s"
                         .formatted(
                                 wave,
                                 last,
-                                Words.few(first),
-                                pass.target().image(),
-                                Budget.words(pass.network())));
-        return pass.waitFor("start of the wave with " + Words.few(first));
+                                MessageText.abbreviate(first),
+                                context.target().image(),
+                                QuorumBudget.describe(context.network())));
+        return context.waitFor("start of the wave with " + MessageText.abbreviate(first));
     }
 
-    private static Transition goOn(RolloutPass pass) {
-        String target = pass.target().id();
+    private static Transition advance(ReconcileContext context) {
+        String target = context.target().id();
         List<Masternode> wave =
-                pass.current().upgrading().stream()
-                        .flatMap(name -> pass.network().find(name).stream())
+                context.current().upgrading().stream()
+                        .flatMap(name -> context.network().find(name).stream())
                         .toList();
         List<Masternode> pending = wave.stream().filter(one -> !one.isAssigned(target)).toList();
         if (!pending.isEmpty()) {
-            return assign(pass, pending);
+            return assign(context, pending);
         }
-        wave.forEach(one -> unblock(pass, one, target));
-        Transition next = judge(pass);
-        CanaryHold.reason(pass).ifPresent(pass::waitReason);
+        wave.forEach(one -> unblock(context, one, target));
+        Transition next = evaluateGates(context);
+        CanaryHold.reason(context).ifPresent(context::waitReason);
         return next;
     }
 
-    private static Transition assign(RolloutPass pass, List<Masternode> pending) {
+    private static Transition assign(ReconcileContext context, List<Masternode> pending) {
         boolean protect =
-                pass.current().strategy() != RolloutStrategy.ALL_AT_ONCE
-                        && !pass.input().isHalted();
-        List<Masternode> now = protect ? Budget.allowed(pass, pending) : pending;
+                context.current().strategy() != RolloutStrategy.ALL_AT_ONCE
+                        && !context.input().isHalted();
+        List<Masternode> now = protect ? QuorumBudget.allowed(context, pending) : pending;
         if (now.isEmpty()) {
-            return Budget.isBlockDue(pass)
-                    ? pass.waitFor("next block: then " + pending.getFirst().name())
-                    : waitForBudget(pass);
+            return QuorumBudget.isBlockDue(context)
+                    ? context.waitFor("next block: then " + pending.getFirst().name())
+                    : waitForBudget(context);
         }
-        String names = Words.few(now.stream().map(Masternode::name).toList());
-        if (Patience.isOver(pass)) {
+        String names = MessageText.abbreviate(now.stream().map(Masternode::name).toList());
+        if (ProgressDeadline.isExpired(context)) {
             return new Transition.Fail("version: " + names + " did not accept the revision");
         }
-        Patience.begin(pass);
-        String target = pass.target().id();
-        now.forEach(
-                one -> pass.act(new Action.Assign(one.name(), target, isToStopAtOnce(pass, one))));
-        return pass.waitFor("restart of " + names);
+        ProgressDeadline.start(context);
+        String target = context.target().id();
+        now.forEach(one ->
+                context.addAction(
+                        new Action.Assign(
+                                one.name(), target, skipsGracefulShutdown(context, one))));
+        return context.waitFor("restart of " + names);
     }
 
     /**
      * Whether to skip the graceful shutdown: the masternode is unresponsive, or all voters of the chain restart
      * together. A shared chain continues without this network, so there its voters shut down one at a time.
      */
-    private static boolean isToStopAtOnce(RolloutPass pass, Masternode masternode) {
-        Network network = pass.network();
+    private static boolean skipsGracefulShutdown(ReconcileContext context, Masternode masternode) {
+        Network network = context.network();
         boolean isAll = network.hasWholeChain();
-        return (isAll && pass.current().strategy() == RolloutStrategy.ALL_AT_ONCE)
-                || network.hangs(masternode);
+        return (isAll && context.current().strategy() == RolloutStrategy.ALL_AT_ONCE)
+                || network.isUnresponsive(masternode);
     }
 
     /** A Pod that is not ready can block its own replacement. */
-    private static void unblock(RolloutPass pass, Masternode masternode, String target) {
+    private static void unblock(ReconcileContext context, Masternode masternode, String target) {
         if (!masternode.ready()
                 && !masternode.runs(target)
-                && pass.network().waitsToStop(masternode).isEmpty()) {
+                && context.network().waitsToStop(masternode).isEmpty()) {
             masternode
                     .instance()
                     .map(instance -> new Action.DeleteStuck(masternode.name(), instance.id()))
-                    .ifPresent(pass::act);
+                    .ifPresent(context::addAction);
         }
     }
 
     /** Evaluates the gates for the restarted masternodes. One that delays its shutdown has no deadline. */
-    private static Transition judge(RolloutPass pass) {
-        RolloutStatus wave = pass.current();
-        List<String> waiting = waiting(pass);
+    private static Transition evaluateGates(ReconcileContext context) {
+        RolloutStatus wave = context.current();
+        List<String> waiting = delayingShutdown(context);
         TreeSet<String> judged = new TreeSet<>(wave.upgrading());
         wave.excused().forEach(judged::remove);
         waiting.forEach(judged::remove);
-        FinalGate.leaveOutSleepers(pass, judged);
+        FinalGate.excludeHibernated(context, judged);
         waiting.stream()
-                .flatMap(name -> pass.network().find(name).stream())
-                .filter(one -> isToStopAtOnce(pass, one))
-                .forEach(one -> pass.act(new Action.Assign(one.name(), pass.target().id(), true)));
+                .flatMap(name -> context.network().find(name).stream())
+                .filter(one -> skipsGracefulShutdown(context, one))
+                .forEach(one ->
+                        context.addAction(
+                                new Action.Assign(one.name(), context.target().id(), true)));
         if (judged.isEmpty() && !waiting.isEmpty()) {
-            return waitForLeave(pass, waiting);
+            return waitForShutdown(context, waiting);
         }
-        Trial ofWave = Patience.trial(pass, judged, false);
+        GateContext ofWave = ProgressDeadline.gateContext(context, judged, false);
         // The last wave checks the whole network, so that the final gate can reuse its samples.
-        Trial trial =
-                waiting.isEmpty() && isLast(pass)
-                        ? ofWave.widenedTo(FinalGate.judged(pass))
+        GateContext gateContext =
+                waiting.isEmpty() && isLast(context)
+                        ? ofWave.widenedTo(FinalGate.checkedNames(context))
                         : ofWave;
-        Sampling sampling = Patience.judge(pass, trial);
+        Sampling sampling = ProgressDeadline.sampleGates(context, gateContext);
         if (!sampling.isPassed()) {
-            return Patience.waitOrFail(pass, trial, sampling.report());
+            return ProgressDeadline.waitOrFail(context, gateContext, sampling.report());
         }
         if (!waiting.isEmpty()) {
-            return waitForLeave(pass, waiting);
+            return waitForShutdown(context, waiting);
         }
-        Optional<Transition> held = CanaryHold.afterGates(pass, trial);
+        Optional<Transition> held = CanaryHold.afterGates(context, gateContext);
         if (held.isPresent()) {
             return held.get();
         }
-        pass.change(next -> next.upgrading(List.of()).deadlineAt(null));
-        pass.tell(
+        context.change(next -> next.upgrading(List.of()).deadlineAt(null));
+        context.emit(
                 EventReason.WAVE_PASSED,
                 "wave %d of %d: all gates passed for %s%s"
                         .formatted(
                                 wave.wave(),
                                 wave.waves(),
-                                Words.few(wave.upgrading()),
-                                missed(wave)));
-        return trial.judged().equals(FinalGate.judged(pass))
+                                MessageText.abbreviate(wave.upgrading()),
+                                describeMissedSlots(wave)));
+        return gateContext.checked().equals(FinalGate.checkedNames(context))
                 ? new Transition.ToFinalGate(true)
                 : new Transition.NextWave();
     }
 
-    private static boolean isLast(RolloutPass pass) {
-        return pass.network().masternodes(one -> !one.isAssigned(pass.target().id())).isEmpty();
+    private static boolean isLast(ReconcileContext context) {
+        return context.network()
+                .masternodes(one -> !one.isAssigned(context.target().id()))
+                .isEmpty();
     }
 
     /** The blocks gate measures again after a missed slot, so a wave can pass in spite of one. */
-    private static String missed(RolloutStatus rollout) {
+    private static String describeMissedSlots(RolloutStatus rollout) {
         return rollout.missedSlots() == 0
                 ? ""
                 : "; %s missed since the rollout began"
-                        .formatted(Words.count(rollout.missedSlots(), "slot"));
+                        .formatted(MessageText.count(rollout.missedSlots(), "slot"));
     }
 
     /** Returns the masternodes of the wave that are delaying their shutdown and still sign. */
-    private static List<String> waiting(RolloutPass pass) {
-        String target = pass.target().id();
-        return pass.current().upgrading().stream()
-                .flatMap(name -> pass.network().find(name).stream())
+    private static List<String> delayingShutdown(ReconcileContext context) {
+        String target = context.target().id();
+        return context.current().upgrading().stream()
+                .flatMap(name -> context.network().find(name).stream())
                 .filter(one -> !one.runs(target))
-                .filter(one -> pass.network().waitsToStop(one).isPresent())
+                .filter(one -> context.network().waitsToStop(one).isPresent())
                 .map(Masternode::name)
                 .toList();
     }
 
-    private static Transition waitForLeave(RolloutPass pass, List<String> waiting) {
-        pass.change(next -> next.deadlineAt(null));
+    private static Transition waitForShutdown(ReconcileContext context, List<String> waiting) {
+        context.change(next -> next.deadlineAt(null));
         String first = waiting.getFirst();
-        String reason = pass.network().find(first).flatMap(pass.network()::waitsToStop).orElse("");
-        return pass.waitFor("%s waits to stop %s".formatted(first, reason));
+        String reason =
+                context.network().find(first).flatMap(context.network()::waitsToStop).orElse("");
+        return context.waitFor("%s waits to stop %s".formatted(first, reason));
     }
 
     /**
      * Waits because the disruption budget is used up. The wait has a deadline only if an upgraded masternode is not
      * live; the failure of another one is not the revision's fault.
      */
-    private static Transition waitForBudget(RolloutPass pass) {
-        String target = pass.target().id();
+    private static Transition waitForBudget(ReconcileContext context) {
+        String target = context.target().id();
         boolean ownFault =
-                !pass.network()
+                !context.network()
                         .masternodes(one ->
                                 one.isAssigned(target)
-                                        && !one.asleep()
-                                        && !pass.network().isLive(one)
-                                        && !pass.current().excused().contains(one.name()))
+                                        && !one.hibernated()
+                                        && !context.network().isLive(one)
+                                        && !context.current().excused().contains(one.name()))
                         .isEmpty();
-        String words = Budget.words(pass.network());
+        String words = QuorumBudget.describe(context.network());
         if (!ownFault) {
-            pass.change(next -> next.deadlineAt(null));
-        } else if (Patience.isOver(pass)) {
+            context.change(next -> next.deadlineAt(null));
+        } else if (ProgressDeadline.isExpired(context)) {
             return new Transition.Fail(words);
         } else {
-            Patience.begin(pass);
+            ProgressDeadline.start(context);
         }
-        return pass.waitFor(words);
+        return context.waitFor(words);
     }
 }

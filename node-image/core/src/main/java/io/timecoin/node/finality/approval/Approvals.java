@@ -9,10 +9,10 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.finality.handover.LockHandover;
-import io.timecoin.node.finality.pool.Locks;
-import io.timecoin.node.finality.pool.PendingState;
-import io.timecoin.node.finality.pool.PendingTransaction;
-import io.timecoin.node.finality.pool.Pool;
+import io.timecoin.node.finality.mempool.Locks;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingState;
+import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,12 +30,12 @@ public final class Approvals {
      * Minimum interval between batches, so that one signature, one message and one disk write cover many transactions.
      * The first approval after an idle period is not delayed.
      */
-    private static final Duration APART = Duration.ofMillis(5);
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(5);
 
     private final FinalityChain chain;
     private final Hash chainId;
     private final Optional<Signer> own;
-    private final Pool pool;
+    private final Mempool pool;
     private final Locks locks;
     private final LockHandover handover;
     private final Step<FinalityEffect> step;
@@ -51,7 +51,7 @@ public final class Approvals {
             FinalityChain chain,
             Hash chainId,
             Optional<Signer> own,
-            Pool pool,
+            Mempool pool,
             Locks locks,
             LockHandover handover,
             Step<FinalityEffect> step,
@@ -67,18 +67,18 @@ public final class Approvals {
     }
 
     /** Queues a transaction for approval, unless it is already approved; those are resent periodically instead. */
-    public void wish(PendingTransaction pending) {
+    public void enqueue(PendingTransaction pending) {
         if (own.isPresent() && !pending.isApproved() && wished.add(pending.txid())) {
             arm();
         }
     }
 
     /** Queues the probe, which is batched and signed with the payments but locks nothing. */
-    public void wishProbe() {
+    public void enqueueProbe() {
         wished.add(ApprovalProbe.TXID);
     }
 
-    public void forget(Hash txid) {
+    public void dequeue(Hash txid) {
         wished.remove(txid);
     }
 
@@ -88,7 +88,7 @@ public final class Approvals {
      * restart.
      */
     public void certified(PendingTransaction pending) {
-        forget(pending.txid());
+        dequeue(pending.txid());
         handover.certified(pending.txid());
         if (mayLock(pending)) {
             lock(pending);
@@ -105,26 +105,26 @@ public final class Approvals {
 
     /** Returns the delay until the next batch, at most the batch interval even if the clock was set back. */
     private Duration untilNext() {
-        Instant latest = step.now().plus(APART);
+        Instant latest = step.now().plus(BATCH_INTERVAL);
         if (next.isAfter(latest)) {
-            return APART;
+            return BATCH_INTERVAL;
         }
         return next.isAfter(step.now()) ? Duration.between(step.now(), next) : Duration.ZERO;
     }
 
     /** Approves the queued transactions; called when the batch timer fires. */
-    public void due() {
+    public void flush() {
         armed = false;
         if (areAllowed()) {
             List<Hash> gathered = List.copyOf(wished);
             wished.clear();
-            next = step.now().plus(APART);
+            next = step.now().plus(BATCH_INTERVAL);
             approve(gathered);
         }
     }
 
     /** Resends approvals with a new signature. */
-    public void again(List<Hash> txids) {
+    public void resend(List<Hash> txids) {
         if (areAllowed()) {
             approve(txids);
         }

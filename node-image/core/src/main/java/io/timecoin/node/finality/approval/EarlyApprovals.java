@@ -20,7 +20,7 @@ public final class EarlyApprovals {
      * Maximum number of buffered approvals, about 400 bytes each. Each voter has an equal share; beyond it the oldest
      * are evicted, and the voter resends them later.
      */
-    private static final int MOST = 32_768;
+    private static final int MAX_APPROVALS = 32_768;
 
     private final FinalityChain chain;
     private final Map<PublicKey, Map<Hash, ApprovalBatch.Entry>> byVoter = new TreeMap<>();
@@ -30,12 +30,12 @@ public final class EarlyApprovals {
     }
 
     /** Returns the maximum number of approvals buffered per voter. */
-    public int share() {
-        return MOST / chain.members().size();
+    public int limitPerVoter() {
+        return MAX_APPROVALS / chain.members().size();
     }
 
-    public void keep(Hash txid, ApprovalBatch.Entry approval) {
-        byVoter.computeIfAbsent(approval.batch().voter(), _ -> new BoundedMap<>(share()))
+    public void add(Hash txid, ApprovalBatch.Entry approval) {
+        byVoter.computeIfAbsent(approval.batch().voter(), _ -> new BoundedMap<>(limitPerVoter()))
                 .put(txid, approval);
     }
 
@@ -79,7 +79,7 @@ public final class EarlyApprovals {
     }
 
     /** Builds a request for the transactions, addressed to the other approvers of the first; empty if no txids. */
-    public Optional<FinalityEffect> question(List<Hash> txids, Optional<PublicKey> own) {
+    public Optional<FinalityEffect> requestFor(List<Hash> txids, Optional<PublicKey> own) {
         return txids.stream()
                 .findFirst()
                 .map(first ->

@@ -5,7 +5,7 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.OutputLock;
-import io.timecoin.node.finality.pool.Locks;
+import io.timecoin.node.finality.mempool.Locks;
 import io.timecoin.node.step.Step;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  */
 final class LockConflicts {
     /** Maximum number of txids per certificate request, which is as many as fit in a response. */
-    private static final int REQUESTED_AT_ONCE = 64;
+    private static final int MAX_TXIDS_PER_REQUEST = 64;
 
     private final LockedTransactions locked;
     private final Locks locks;
@@ -59,12 +59,12 @@ final class LockConflicts {
         Hash txid = transaction.txid();
         List<Hash> rivals =
                 transaction.spends().stream()
-                        .flatMap(spend -> rival(spend, txid).stream())
+                        .flatMap(spend -> conflictingTxid(spend, txid).stream())
                         .toList();
         boolean isFinal = locked.isFinal(txid);
         if (!isFinal
                 && (rivals.stream().anyMatch(locked::isFinal)
-                        || locked.hasFinalRival(transaction))) {
+                        || locked.hasFinalConflict(transaction))) {
             return false;
         }
         if (isApproving && !isFree(transaction)) {
@@ -76,7 +76,9 @@ final class LockConflicts {
         List<OutPoint> disputed =
                 transaction.spends().stream()
                         .filter(spend ->
-                                !isFinal && (isContested(spend) || rival(spend, txid).isPresent()))
+                                !isFinal
+                                        && (isContested(spend)
+                                                || conflictingTxid(spend, txid).isPresent()))
                         .toList();
         lock(transaction);
         disputed.forEach(this::contest);
@@ -104,7 +106,7 @@ final class LockConflicts {
 
     /** Returns the next transactions to request certificates for, in round-robin order. */
     List<Hash> nextUndecided() {
-        List<Hash> turn = undecided.stream().limit(REQUESTED_AT_ONCE).toList();
+        List<Hash> turn = undecided.stream().limit(MAX_TXIDS_PER_REQUEST).toList();
         turn.forEach(undecided::remove);
         List<Hash> open =
                 turn.stream()
@@ -126,7 +128,7 @@ final class LockConflicts {
     }
 
     /** Returns the other transaction that holds the lock, unless a block has decided it. */
-    private Optional<Hash> rival(OutPoint spend, Hash txid) {
+    private Optional<Hash> conflictingTxid(OutPoint spend, Hash txid) {
         return otherHolder(spend, txid).filter(holder -> locked.findUndecided(holder).isPresent());
     }
 

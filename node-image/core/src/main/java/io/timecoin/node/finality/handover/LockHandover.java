@@ -14,7 +14,7 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.ReportedPayment;
-import io.timecoin.node.finality.pool.Locks;
+import io.timecoin.node.finality.mempool.Locks;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.step.Step;
 import java.time.Duration;
@@ -45,7 +45,7 @@ public final class LockHandover {
      * Reported payments are deleted at the first block whose slot is this long after the last takeover. That far
      * exceeds clock skew, so the node then has every block a reporter had, and a coin still unknown is bogus.
      */
-    static final Duration REPORTED_FOR = Duration.ofHours(1);
+    static final Duration REPORTED_RETENTION = Duration.ofHours(1);
 
     private final FinalityChain chain;
     private final TransactionRules rules;
@@ -111,7 +111,7 @@ public final class LockHandover {
     }
 
     /** Describes what an incomplete handover is waiting for, as a sentence fragment about the node. */
-    public Optional<String> obstacle() {
+    public Optional<String> blockedReason() {
         if (isComplete()) {
             return Optional.empty();
         }
@@ -127,7 +127,7 @@ public final class LockHandover {
     public void start() {
         stored.pending().forEach(conflicts::restore);
         reported.load(takeover::restore);
-        reportedExpireAt = step.now().plus(REPORTED_FOR);
+        reportedExpireAt = step.now().plus(REPORTED_RETENTION);
         tick();
     }
 
@@ -146,7 +146,7 @@ public final class LockHandover {
             // The reports depend on these payments.
             reports.clear();
             reported.clear();
-            reportedExpireAt = step.now().plus(REPORTED_FOR);
+            reportedExpireAt = step.now().plus(REPORTED_RETENTION);
         }
     }
 
@@ -157,16 +157,16 @@ public final class LockHandover {
 
     /** Handles a change of the voter set: reports this node's locks and requests the other voters' reports. */
     public void setChanged() {
-        reports.forgetBefore(adopted);
+        reports.pruneBefore(adopted);
         report();
         tryTakeover();
-        ask();
+        requestMissing();
     }
 
     /** Repeats the requests for missing reports, payments and certificates. */
     public void tick() {
         tryTakeover();
-        ask();
+        requestMissing();
         List<Hash> undecided = conflicts.nextUndecided();
         if (!undecided.isEmpty()) {
             step.add(new FinalityEffect.Ask(undecided, reporters.witnesses()));
@@ -217,7 +217,7 @@ public final class LockHandover {
     }
 
     /** Handles a received transaction, which a report may list. */
-    public void learned(Hash txid, Transaction transaction) {
+    public void onTransaction(Hash txid, Transaction transaction) {
         List<ReceivedReport> lacking =
                 reports.all().stream().filter(report -> report.lacks(txid)).toList();
         if (lacking.isEmpty()) {
@@ -250,7 +250,7 @@ public final class LockHandover {
         if (own.isEmpty() || stated.set() <= adopted || stated.set() > chain.set()) {
             return;
         }
-        stated.certificates().forEach(locked::keep);
+        stated.certificates().forEach(locked::storeOldCertificate);
         stated.locked().stream()
                 .filter(transaction -> !isHeld(transaction.txid()) && isAuthentic(transaction))
                 .forEach(transaction ->
@@ -268,10 +268,10 @@ public final class LockHandover {
      * later: its holder may have been offline, and the coin would otherwise be lost. Other old certificates are
      * ignored, because a former voter may have sold its key.
      */
-    public void shown(FinalityCertificate certificate, Optional<Transaction> transaction) {
+    public void onCertificate(FinalityCertificate certificate, Optional<Transaction> transaction) {
         boolean isOld = certificate.set() < Math.min(adopted, chain.set() - 1);
         if (!isOld || transaction.filter(conflicts::isContested).isPresent()) {
-            locked.keep(certificate);
+            locked.storeOldCertificate(certificate);
             transaction.ifPresent(conflicts::onCertificate);
         }
     }
@@ -283,7 +283,7 @@ public final class LockHandover {
                 && own.map(Signer::publicKey)
                         .filter(key ->
                                 reporters.votedIn(set, key)
-                                        || (set < adopted && reporters.mayHandOn(set, key)))
+                                        || (set < adopted && reporters.mayForwardLocks(set, key)))
                         .isPresent();
     }
 
@@ -291,7 +291,7 @@ public final class LockHandover {
         reportOf(adopted).forEach(part -> step.add(new FinalityEffect.Report(part)));
     }
 
-    private void ask() {
+    private void requestMissing() {
         long last = chain.set() - 1;
         if (adopted > last
                 || own.isEmpty()
@@ -371,9 +371,9 @@ public final class LockHandover {
         if (takingOver.isPresent() && takeover.isIdle()) {
             adopted = takingOver.getAsLong() + 1;
             takingOver = OptionalLong.empty();
-            reportedExpireAt = step.now().plus(REPORTED_FOR);
+            reportedExpireAt = step.now().plus(REPORTED_RETENTION);
             step.add(new FinalityEffect.Adopted(adopted));
-            reports.forgetBefore(adopted);
+            reports.pruneBefore(adopted);
             report();
             tryTakeover();
         }

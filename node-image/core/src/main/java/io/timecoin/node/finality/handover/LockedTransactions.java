@@ -7,9 +7,9 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityStore;
-import io.timecoin.node.finality.pool.Certificates;
-import io.timecoin.node.finality.pool.PendingTransaction;
-import io.timecoin.node.finality.pool.Pool;
+import io.timecoin.node.finality.mempool.Certificates;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Looks up the transactions for which this node holds locks and that no block has decided. */
 public final class LockedTransactions {
     private final FinalityStore stored;
-    private final Pool pool;
+    private final Mempool pool;
     private final Set<Hash> confirmed;
     private final Certificates certificates;
 
@@ -31,7 +31,7 @@ public final class LockedTransactions {
     private Optional<List<Hash>> txids = Optional.empty();
 
     public LockedTransactions(
-            FinalityStore stored, Pool pool, Set<Hash> confirmed, Certificates certificates) {
+            FinalityStore stored, Mempool pool, Set<Hash> confirmed, Certificates certificates) {
         this.stored = stored;
         this.pool = pool;
         this.confirmed = confirmed;
@@ -131,19 +131,19 @@ public final class LockedTransactions {
     }
 
     /** Whether a final mempool transaction spends one of its inputs. */
-    boolean hasFinalRival(Transaction transaction) {
-        return pool.rivals(transaction.txid(), transaction.spends()).stream()
+    boolean hasFinalConflict(Transaction transaction) {
+        return pool.conflicts(transaction.txid(), transaction.spends()).stream()
                 .anyMatch(PendingTransaction::isFinal);
     }
 
     /** Stores the certificate of an ended set, unless it would replace a newer one, which peers may request. */
-    void keep(FinalityCertificate old) {
+    void storeOldCertificate(FinalityCertificate old) {
         if (pool.find(old.txid()).filter(PendingTransaction::isCertified).isEmpty()
                 && certificates
                         .find(old.txid())
                         .filter(kept -> kept.set() >= old.set())
                         .isEmpty()) {
-            certificates.keep(old);
+            certificates.store(old);
         }
     }
 }

@@ -49,7 +49,7 @@ final class ReceivedReports {
     }
 
     /** Discards the reports of sets before this one, and of sets that the chain no longer retains. */
-    void forgetBefore(long set) {
+    void pruneBefore(long set) {
         bySet.keySet().removeIf(number -> number < set || chain.setOf(number).isEmpty());
     }
 

@@ -20,7 +20,7 @@ record Reporters(FinalityChain chain) {
     }
 
     /** Whether the key may forward the set's locks after a takeover. It need not have been a voter in that set. */
-    boolean mayHandOn(long set, PublicKey key) {
+    boolean mayForwardLocks(long set, PublicKey key) {
         return chain.setOf(set).isPresent() && chain.members().contains(key);
     }
 

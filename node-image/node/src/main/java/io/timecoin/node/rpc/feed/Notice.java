@@ -17,7 +17,7 @@ public record Notice(Topic topic, Set<String> subjects, ObjectNode event) {
         subjects = Set.copyOf(subjects);
     }
 
-    Notice about(Stream<String> more) {
+    Notice withSubjects(Stream<String> more) {
         return new Notice(
                 topic, Stream.concat(subjects.stream(), more).collect(Collectors.toSet()), event);
     }

@@ -26,14 +26,14 @@ public final class NoticeFeed {
         if (!interested.isEmpty()) {
             Notice made =
                     interested.stream().anyMatch(Subscription::isByAddress)
-                            ? notice.get().about(addresses.get())
+                            ? notice.get().withSubjects(addresses.get())
                             : notice.get();
             interested.forEach(subscription -> subscription.offer(made));
         }
     }
 
     /** Returns whether the topic has a subscriber. */
-    public boolean isWanted(Topic topic) {
+    public boolean hasSubscribers(Topic topic) {
         for (Subscription subscription : subscriptions) {
             if (subscription.topic() == topic) {
                 return true;

@@ -69,7 +69,7 @@ public final class SubscribedClient {
                                         ErrorCode.INVALID_PARAMETER,
                                         "no topic " + name + ": there are " + Topic.names()));
         Set<String> subjects =
-                new LinkedHashSet<>(parameters.optionalTexts("subjects", MAX_SUBJECTS));
+                new LinkedHashSet<>(parameters.optionalStrings("subjects", MAX_SUBJECTS));
         for (String subject : subjects) {
             if (Subject.of(subject).filter(topic.subjects()::contains).isEmpty()) {
                 throw new CallException(

@@ -51,13 +51,13 @@ final class HttpConnections {
 
     /** Thread-safe. */
     boolean hasCallsInProgress() {
-        return inWork(EnumSet.of(Audience.TRUSTED, Audience.AUTHENTICATED)) > 0;
+        return countInProgress(EnumSet.of(Audience.TRUSTED, Audience.AUTHENTICATED)) > 0;
     }
 
     /** Adds a new connection as idle, evicting one if necessary; returns false if all slots are busy. */
     boolean admit(Channel channel, InetAddress client) {
         if (open.size() >= limits.connections()) {
-            Optional<Channel> silent = longestSilent();
+            Optional<Channel> silent = evictionCandidate();
             if (silent.isEmpty()) {
                 return false;
             }
@@ -70,7 +70,7 @@ final class HttpConnections {
     }
 
     /** Returns the longest idle connection of the client that has the most connections. */
-    private Optional<Channel> longestSilent() {
+    private Optional<Channel> evictionCandidate() {
         Map<InetAddress, Long> held =
                 open.values().stream()
                         .collect(Collectors.groupingBy(client -> client, Collectors.counting()));
@@ -81,13 +81,13 @@ final class HttpConnections {
     }
 
     /** Marks a request as in progress; returns false if its audience is at the concurrency limit. */
-    boolean begins(Channel channel, Audience audience) {
+    boolean tryBeginRequest(Channel channel, Audience audience) {
         boolean room =
                 switch (audience) {
                     case PROBES -> true;
-                    case ANYONE -> inWork(EnumSet.of(Audience.ANYONE)) < limits.reads();
+                    case ANYONE -> countInProgress(EnumSet.of(Audience.ANYONE)) < limits.reads();
                     case TRUSTED, AUTHENTICATED ->
-                            inWork(EnumSet.of(Audience.TRUSTED, Audience.AUTHENTICATED))
+                            countInProgress(EnumSet.of(Audience.TRUSTED, Audience.AUTHENTICATED))
                                     < limits.calls();
                 };
         if (room) {
@@ -97,12 +97,12 @@ final class HttpConnections {
         return room;
     }
 
-    private long inWork(Set<Audience> audiences) {
+    private long countInProgress(Set<Audience> audiences) {
         return working.values().stream().filter(audiences::contains).count();
     }
 
     /** Marks a connection as idle once its response is ready. */
-    void waits(Channel channel) {
+    void markIdle(Channel channel) {
         if (open.containsKey(channel)) {
             working.remove(channel);
             waiting.add(channel);
@@ -110,7 +110,7 @@ final class HttpConnections {
     }
 
     /** Moves a connection to the WebSockets; returns false if their limit is reached. */
-    boolean upgrades(Channel channel) {
+    boolean tryUpgrade(Channel channel) {
         if (sockets.size() >= limits.webSockets()) {
             return false;
         }

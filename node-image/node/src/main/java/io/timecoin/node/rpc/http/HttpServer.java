@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.flow.FlowControlHandler;
 import io.timecoin.node.net.Transport;
+import io.timecoin.node.rpc.tls.ServerCertificate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class HttpServer implements AutoCloseable {
     private static final int READ_BYTES = 4_096;
 
     /** Consecutive reads of one connection before the others get their turn. */
-    private static final int READS_IN_A_ROW = 16;
+    private static final int MAX_CONSECUTIVE_READS = 16;
 
     /** Kept small, because the whole kernel buffer is decoded at once when a client closes its connection. */
     private static final int RECEIVE_BUFFER_BYTES = 256 * 1_024;
@@ -86,7 +87,7 @@ public final class HttpServer implements AutoCloseable {
                         .childOption(
                                 ChannelOption.RECVBUF_ALLOCATOR,
                                 new FixedRecvByteBufAllocator(READ_BYTES)
-                                        .maxMessagesPerRead(READS_IN_A_ROW))
+                                        .maxMessagesPerRead(MAX_CONSECUTIVE_READS))
                         .childOption(
                                 ChannelOption.WRITE_BUFFER_WATER_MARK,
                                 new WriteBufferWaterMark(

@@ -21,7 +21,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
     /** Header size of a client's control frame: opcode, length and mask (RFC 6455 §5.2). */
     private static final int CONTROL_HEADER_BYTES = 6;
 
-    private static final Duration RETRY_EVERY = Duration.ofMillis(20);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(20);
 
     private final MemoryBudget budget;
     private final Duration timeout;
@@ -51,14 +51,14 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
         boolean wasWaiting = isWaiting();
         // Copied to the heap, because the decoder appends to the first buffer that it gets.
         waiting.add(Unpooled.copiedBuffer(bytes));
-        if (!wasWaiting && !passOn(context)) {
+        if (!wasWaiting && !forward(context)) {
             context.fireUserEventTriggered(new WaitChanged());
             retryLater(context);
         }
     }
 
     /** Forwards the buffers that fit the budget, and returns whether all did. */
-    private boolean passOn(ChannelHandlerContext context) {
+    private boolean forward(ChannelHandlerContext context) {
         while (isWaiting()
                 && unfinished.tryGrow(
                         (long) MemoryBudget.REQUEST_COPIES * waiting.element().readableBytes())) {
@@ -69,12 +69,12 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void retryLater(ChannelHandlerContext context) {
-        waited = waited.plus(RETRY_EVERY);
+        waited = waited.plus(RETRY_INTERVAL);
         var _ =
                 context.executor()
                         .schedule(
                                 () -> retry(context),
-                                RETRY_EVERY.toMillis(),
+                                RETRY_INTERVAL.toMillis(),
                                 TimeUnit.MILLISECONDS);
     }
 
@@ -82,7 +82,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
         if (context.isRemoved()) {
             return;
         }
-        if (passOn(context)) {
+        if (forward(context)) {
             context.fireUserEventTriggered(new WaitChanged());
         } else if (waited.compareTo(timeout) < 0) {
             retryLater(context);

@@ -32,7 +32,7 @@ final class IncomingRequest {
             boolean encrypted,
             MemoryBudget.Lease memory,
             int maxBodyBytes) {
-        Target target = Target.parse(head.uri());
+        RequestTarget target = RequestTarget.parse(head.uri());
         this.head = head;
         this.withoutBody =
                 new Request(
@@ -106,7 +106,7 @@ final class IncomingRequest {
             return fault(417, "\"Expect: " + expected + "\" is not known: leave it out");
         }
         try {
-            var _ = Target.parse(head.uri());
+            var _ = RequestTarget.parse(head.uri());
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return fault(400, head.uri() + " is no path: " + e.getMessage());
@@ -117,7 +117,7 @@ final class IncomingRequest {
         return Optional.of(Response.error(status, message));
     }
 
-    private static Map<String, String> headers(HttpRequest head, Target target) {
+    private static Map<String, String> headers(HttpRequest head, RequestTarget target) {
         Map<String, String> headers = new HashMap<>();
         head.headers()
                 .forEach(header ->

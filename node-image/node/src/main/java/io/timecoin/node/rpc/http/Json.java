@@ -27,7 +27,7 @@ public final class Json {
     private static final int MAX_TOKENS = 100_000;
 
     /** Pooled buffer sets of about 30 kB each: more than the threads that read or write at once. */
-    private static final int KEPT_BUFFERS = 8;
+    private static final int POOLED_BUFFERS = 8;
 
     private static final JsonMapper MAPPER =
             JsonMapper.builder(
@@ -40,7 +40,7 @@ public final class Json {
                                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                                     // Each call runs on a new thread, so thread-local buffers would
                                     // never be reused.
-                                    .recyclerPool(JsonRecyclerPools.newBoundedPool(KEPT_BUFFERS))
+                                    .recyclerPool(JsonRecyclerPools.newBoundedPool(POOLED_BUFFERS))
                                     .build())
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)

@@ -9,10 +9,10 @@ public final class MemoryBudget {
     static final int REQUEST_COPIES = 3;
 
     /** An eighth is reserved for small leases, so that large transfers cannot starve ordinary calls. */
-    private static final int RESERVED_PART = 8;
+    private static final int RESERVE_DIVISOR = 8;
 
     /** A lease is small up to the capacity divided by this: 256 KiB by default. */
-    private static final int SMALL_PART = 128;
+    private static final int SMALL_LEASE_DIVISOR = 128;
 
     private final long capacity;
     private long used;
@@ -42,8 +42,8 @@ public final class MemoryBudget {
         /** Reserves more bytes; returns false, reserving nothing, if they do not fit. */
         public boolean tryGrow(long bytes) {
             synchronized (MemoryBudget.this) {
-                boolean small = held + bytes <= capacity / SMALL_PART;
-                long limit = small ? capacity : capacity - capacity / RESERVED_PART;
+                boolean small = held + bytes <= capacity / SMALL_LEASE_DIVISOR;
+                long limit = small ? capacity : capacity - capacity / RESERVE_DIVISOR;
                 if (closed || used + bytes > limit) {
                     return false;
                 }

@@ -51,12 +51,12 @@ record Origin(String scheme, String host, int port) {
      *
      * @param hostHeader the request's Host header
      */
-    boolean isOf(String hostHeader) {
-        return isBeyondNameServers()
+    boolean matchesHost(String hostHeader) {
+        return isSafeFromDnsRebinding()
                 && parse(scheme + "://" + hostHeader).filter(this::equals).isPresent();
     }
 
-    private boolean isBeyondNameServers() {
+    private boolean isSafeFromDnsRebinding() {
         return host.startsWith("[")
                 || host.equals(LOCALHOST)
                 || host.endsWith("." + LOCALHOST)

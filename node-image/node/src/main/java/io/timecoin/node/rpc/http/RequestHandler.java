@@ -156,9 +156,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
 
     private void dispatch(ChannelHandlerContext context, IncomingRequest incoming) {
         Request request = incoming.complete();
-        if (SocketUpgrade.isAskedFor(incoming.head())) {
+        if (SocketUpgrade.isRequested(incoming.head())) {
             upgrade(context, incoming.head(), incoming.withoutBody());
-        } else if (connections.begins(context.channel(), router.audience(request))) {
+        } else if (connections.tryBeginRequest(context.channel(), router.audience(request))) {
             answer(context, request);
         } else {
             send(context, encode(Response.busy("too many requests are in work")));
@@ -188,7 +188,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
                 Optional<Response> fault = SocketUpgrade.fault(head);
                 if (fault.isPresent()) {
                     refuse(context, fault.get());
-                } else if (connections.upgrades(context.channel())) {
+                } else if (connections.tryUpgrade(context.channel())) {
                     SocketUpgrade.perform(context.channel(), head, request, endpoint, server);
                 } else {
                     refuse(context, Response.busy(limits.webSockets() + " WebSockets are open"));
@@ -200,7 +200,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private void answered(ChannelHandlerContext context, long number, Response response) {
         if (state instanceof State.Answering answering && answering.number() == number) {
             memory.resize(response.body().length());
-            connections.waits(context.channel());
+            connections.markIdle(context.channel());
             FullHttpResponse encoded = encode(response);
             HttpUtil.setKeepAlive(encoded, !connections.isDraining());
             send(context, encoded);

@@ -17,9 +17,9 @@ public final class Router {
 
     private final List<Route> routes;
     private final List<SocketRoute> sockets;
-    private final Access access;
+    private final AccessControl access;
 
-    public Router(List<Route> routes, List<SocketRoute> sockets, Access access) {
+    public Router(List<Route> routes, List<SocketRoute> sockets, AccessControl access) {
         this.routes = List.copyOf(routes);
         this.sockets = List.copyOf(sockets);
         this.access = access;
@@ -61,7 +61,7 @@ public final class Router {
     }
 
     /** Returns whether the credential that opened a WebSocket is still valid. */
-    boolean stillAdmits(Request handshake) {
+    boolean isStillAuthorized(Request handshake) {
         return access.refusal(handshake, Route.Audience.AUTHENTICATED).isEmpty();
     }
 
@@ -79,7 +79,7 @@ public final class Router {
 
     private Response respond(Request request) throws InterruptedException {
         Optional<Route> found = find(request);
-        return found.isPresent() ? ask(found.get(), request) : withoutRoute(request);
+        return found.isPresent() ? invoke(found.get(), request) : withoutRoute(request);
     }
 
     /** HEAD uses the GET route; the codec omits the body. */
@@ -91,7 +91,7 @@ public final class Router {
                 .findAny();
     }
 
-    private static Response ask(Route route, Request request) throws InterruptedException {
+    private static Response invoke(Route route, Request request) throws InterruptedException {
         try {
             return route.endpoint().answer(request);
         } catch (RuntimeException e) {

@@ -21,14 +21,14 @@ final class SocketUpgrade {
     private static final String VERSION = WebSocketVersion.V13.toHttpHeaderValue();
 
     /** The subprotocol, for clients that offer any: a browser closes the socket if the server selects none. */
-    private static final String SPOKEN = "jsonrpc";
+    private static final String SUBPROTOCOL = "jsonrpc";
 
     /** Messages per flush, because a single payment produces several notifications. */
-    private static final int WRITTEN_TOGETHER = 64;
+    private static final int FLUSH_BATCH = 64;
 
     private SocketUpgrade() {}
 
-    static boolean isAskedFor(HttpRequest head) {
+    static boolean isRequested(HttpRequest head) {
         return head.headers()
                 .containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
     }
@@ -75,15 +75,15 @@ final class SocketUpgrade {
                         head.headers(),
                         EmptyHttpHeaders.INSTANCE);
         var handshaker =
-                new WebSocketServerHandshaker13(head.uri(), SPOKEN, false, limits.bodyBytes());
+                new WebSocketServerHandshaker13(head.uri(), SUBPROTOCOL, false, limits.bodyBytes());
         ChannelPipeline pipeline = channel.pipeline();
         pipeline.remove(HttpServerKeepAliveHandler.class);
         var _ = handshaker.handshake(channel, request);
-        pipeline.addFirst(new FlushConsolidationHandler(WRITTEN_TOGETHER, true));
+        pipeline.addFirst(new FlushConsolidationHandler(FLUSH_BATCH, true));
         IncomingMessages incoming = new IncomingMessages(server.memory(), limits.answerTimeout());
         pipeline.addAfter(PacedWrites.NAME, "incoming", incoming);
         String requests = pipeline.context(RequestHandler.class).name();
-        pipeline.addBefore(requests, "idle", WebSocketHandler.silence());
+        pipeline.addBefore(requests, "idle", WebSocketHandler.idleHandler());
         pipeline.addBefore(requests, "messages", new WebSocketFrameAggregator(limits.bodyBytes()));
         pipeline.replace(
                 RequestHandler.class,

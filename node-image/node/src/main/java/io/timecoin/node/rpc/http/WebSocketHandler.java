@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame> {
     /** Concurrent messages per socket: enough to keep the node busy, too few to starve other clients. */
-    static final int MAX_IN_WORK = 64;
+    static final int MAX_IN_FLIGHT = 64;
 
     private static final Duration PING_AFTER = Duration.ofSeconds(30);
 
@@ -59,14 +59,14 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     }
 
     /** Returns the handler that precedes this one and signals read inactivity, regardless of writes. */
-    static IdleStateHandler silence() {
+    static IdleStateHandler idleHandler() {
         return new IdleStateHandler(PING_AFTER.toSeconds(), 0, 0, TimeUnit.SECONDS);
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
         unanswered = 0;
-        if (!server.router().stillAdmits(handshake)) {
+        if (!server.router().isStillAuthorized(handshake)) {
             close(WebSocketCloseStatus.POLICY_VIOLATION);
             return;
         }
@@ -86,7 +86,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         int length = message.length();
         inWork++;
         bytesInWork += length;
-        readOrWait();
+        updateAutoRead();
         Future<?> _ =
                 server.workers()
                         .submit(() -> {
@@ -112,7 +112,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         bytesInWork -= messageLength;
         answer.ifPresentOrElse(payload -> queue(payload, memory), memory::close);
         wake();
-        readOrWait();
+        updateAutoRead();
     }
 
     /** Flushed by the next push, so that the responses and notifications of a tick share one socket write. */
@@ -147,12 +147,12 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         if (channel.isWritable()) {
             unanswered = 0;
         }
-        readOrWait();
+        updateAutoRead();
         push();
     }
 
-    private void readOrWait() {
-        boolean room = inWork < MAX_IN_WORK && bytesInWork < server.limits().bodyBytes() / 2;
+    private void updateAutoRead() {
+        boolean room = inWork < MAX_IN_FLIGHT && bytesInWork < server.limits().bodyBytes() / 2;
         channel.config().setAutoRead(room && channel.isWritable() && !incoming.isWaiting());
     }
 
@@ -160,7 +160,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IncomingMessages.WaitChanged) {
-            readOrWait();
+            updateAutoRead();
         } else if (event instanceof IdleStateEvent) {
             if (unanswered >= MAX_UNANSWERED) {
                 close(WebSocketCloseStatus.POLICY_VIOLATION);

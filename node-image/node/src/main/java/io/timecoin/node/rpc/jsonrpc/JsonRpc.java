@@ -111,7 +111,7 @@ public final class JsonRpc {
                             "a batch holds 1 to " + MAX_BATCH + " calls, not " + requests.size()));
         }
         ArrayNode answers = Json.array();
-        List<Answer> begun = new ArrayList<>();
+        List<PendingResponse> begun = new ArrayList<>();
         for (JsonNode request : requests) {
             if (!isPipelined(request)) {
                 finish(begun, answers);
@@ -128,9 +128,10 @@ public final class JsonRpc {
     }
 
     /** Awaits the last call first: results complete in order, so the thread is woken only once. */
-    private static void finish(List<Answer> begun, ArrayNode answers) throws InterruptedException {
+    private static void finish(List<PendingResponse> begun, ArrayNode answers)
+            throws InterruptedException {
         Deque<ObjectNode> finished = new ArrayDeque<>();
-        for (Answer answer : begun.reversed()) {
+        for (PendingResponse answer : begun.reversed()) {
             answer.await().ifPresent(finished::addFirst);
         }
         answers.addAll(finished);
@@ -138,11 +139,11 @@ public final class JsonRpc {
     }
 
     /** The pending response to a started request; empty for a notification. */
-    private interface Answer {
+    private interface PendingResponse {
         Optional<ObjectNode> await() throws InterruptedException;
     }
 
-    private Answer begin(JsonNode request, Invoker invoker) throws InterruptedException {
+    private PendingResponse begin(JsonNode request, Invoker invoker) throws InterruptedException {
         JsonRpcVersion version = JsonRpcVersion.of(request).orElse(JsonRpcVersion.V2);
         JsonNode id = idOf(request);
         Optional<String> fault = fault(request);

@@ -116,7 +116,7 @@ public final class Parameters {
     }
 
     /** Returns an optional integer parameter within inclusive bounds. */
-    public long optionalWhole(String name, long otherwise, long least, long most)
+    public long optionalLong(String name, long otherwise, long least, long most)
             throws CallException {
         JsonNode value = byName.get(name);
         if (value == null) {
@@ -136,7 +136,7 @@ public final class Parameters {
     }
 
     /** Returns an optional boolean parameter. */
-    public boolean optionalTruth(String name, boolean otherwise) throws CallException {
+    public boolean optionalBoolean(String name, boolean otherwise) throws CallException {
         JsonNode value = byName.get(name);
         if (value == null) {
             return otherwise;
@@ -150,15 +150,15 @@ public final class Parameters {
     }
 
     /** Returns an optional verbosity: an integer from 0, or a boolean for 0 and 1. */
-    public long optionalDetail(String name, long otherwise, long most) throws CallException {
+    public long optionalVerbosity(String name, long otherwise, long most) throws CallException {
         JsonNode value = byName.get(name);
         return value != null && value.isBoolean()
                 ? (value.booleanValue() ? 1 : 0)
-                : optionalWhole(name, otherwise, 0, most);
+                : optionalLong(name, otherwise, 0, most);
     }
 
     /** Returns an optional list of strings; empty if it is omitted. */
-    public List<String> optionalTexts(String name, int atMost) throws CallException {
+    public List<String> optionalStrings(String name, int atMost) throws CallException {
         JsonNode value = byName.get(name);
         if (value == null) {
             return List.of();

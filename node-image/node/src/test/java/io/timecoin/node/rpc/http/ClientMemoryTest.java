@@ -52,7 +52,7 @@ class ClientMemoryTest {
                         new Router(
                                 routes,
                                 List.of(new SocketRoute("/ws", (_, _, _) -> new LargeAnswers())),
-                                new Access(List.of(new BearerToken(SECRET)), Set.of())),
+                                new AccessControl(List.of(new BearerToken(SECRET)), Set.of())),
                         Optional::empty);
     }
 

@@ -38,15 +38,15 @@ class HttpConnectionsTest {
 
     @Test
     void probeIsAnsweredWhateverIsInWork() {
-        assertThat(connections.begins(open(CROWD), Audience.AUTHENTICATED)).isTrue();
-        assertThat(connections.begins(open(CROWD), Audience.TRUSTED)).isTrue();
-        assertThat(connections.begins(open(CROWD), Audience.ANYONE)).isTrue();
+        assertThat(connections.tryBeginRequest(open(CROWD), Audience.AUTHENTICATED)).isTrue();
+        assertThat(connections.tryBeginRequest(open(CROWD), Audience.TRUSTED)).isTrue();
+        assertThat(connections.tryBeginRequest(open(CROWD), Audience.ANYONE)).isTrue();
         EmbeddedChannel late = open(CROWD);
         for (Audience audience : EnumSet.complementOf(EnumSet.of(Audience.PROBES))) {
-            assertThat(connections.begins(late, audience)).as("%s", audience).isFalse();
+            assertThat(connections.tryBeginRequest(late, audience)).as("%s", audience).isFalse();
         }
 
-        assertThat(connections.begins(open(PROBE), Audience.PROBES)).isTrue();
+        assertThat(connections.tryBeginRequest(open(PROBE), Audience.PROBES)).isTrue();
         assertThat(late.isOpen()).isFalse();
     }
 
@@ -54,20 +54,20 @@ class HttpConnectionsTest {
     void answeredRequestMakesRoomForTheNextOfItsKind() {
         EmbeddedChannel first = open(CROWD);
         EmbeddedChannel second = open(CROWD);
-        assertThat(connections.begins(first, Audience.ANYONE)).isTrue();
-        assertThat(connections.begins(second, Audience.ANYONE)).isFalse();
+        assertThat(connections.tryBeginRequest(first, Audience.ANYONE)).isTrue();
+        assertThat(connections.tryBeginRequest(second, Audience.ANYONE)).isFalse();
 
-        connections.waits(first);
+        connections.markIdle(first);
 
-        assertThat(connections.begins(second, Audience.ANYONE)).isTrue();
+        assertThat(connections.tryBeginRequest(second, Audience.ANYONE)).isTrue();
     }
 
     @Test
     void webSocketsTakeNoPlaceOfOtherConnections() {
         EmbeddedChannel socket = open(CROWD);
-        assertThat(connections.upgrades(socket)).isTrue();
+        assertThat(connections.tryUpgrade(socket)).isTrue();
         EmbeddedChannel other = open(CROWD);
-        assertThat(connections.upgrades(other)).isFalse();
+        assertThat(connections.tryUpgrade(other)).isFalse();
 
         open(PROBE);
         open(PROBE);
@@ -76,13 +76,13 @@ class HttpConnectionsTest {
         assertThat(socket.isOpen()).isTrue();
 
         connections.closed(socket);
-        assertThat(connections.upgrades(other)).isTrue();
+        assertThat(connections.tryUpgrade(other)).isTrue();
     }
 
     @Test
     void nobodyGetsInWhileProbesTakeEveryConnection() {
         for (int i = 0; i < 4; i++) {
-            assertThat(connections.begins(open(CROWD), Audience.PROBES)).isTrue();
+            assertThat(connections.tryBeginRequest(open(CROWD), Audience.PROBES)).isTrue();
         }
 
         assertThat(connections.admit(new EmbeddedChannel(), PROBE)).isFalse();

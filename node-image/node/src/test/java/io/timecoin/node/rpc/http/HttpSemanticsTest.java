@@ -40,7 +40,7 @@ class HttpSemanticsTest {
                         new Router(
                                 List.of(status, call),
                                 List.of(socket),
-                                new Access(List.of(), Set.of())),
+                                new AccessControl(List.of(), Set.of())),
                         Optional::empty);
     }
 

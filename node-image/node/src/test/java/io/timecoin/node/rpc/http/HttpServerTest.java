@@ -44,7 +44,7 @@ class HttpServerTest {
             return HttpServer.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                     limits,
-                    new Router(routes, List.of(), new Access(List.of(), Set.of())),
+                    new Router(routes, List.of(), new AccessControl(List.of(), Set.of())),
                     Optional::empty);
         } catch (IOException e) {
             throw new AssertionError(e);

@@ -33,7 +33,7 @@ class WebSocketHandlerTest {
     @BeforeEach
     void open() {
         String secret = "0123456789abcdef";
-        Access access = new Access(List.of(new BearerToken(secret)), Set.of());
+        AccessControl access = new AccessControl(List.of(new BearerToken(secret)), Set.of());
         ServerContext server =
                 new ServerContext(
                         HttpLimits.DEFAULT, new Router(List.of(), List.of(), access), workers);
@@ -48,7 +48,7 @@ class WebSocketHandlerTest {
                         server.memory().lease());
         channel.freezeTime();
         channel.pipeline()
-                .addLast(WebSocketHandler.silence())
+                .addLast(WebSocketHandler.idleHandler())
                 .addLast(
                         new WebSocketHandler(
                                 channel,

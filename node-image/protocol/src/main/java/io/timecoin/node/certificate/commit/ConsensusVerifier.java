@@ -80,9 +80,9 @@ public final class ConsensusVerifier {
     }
 
     private Optional<Fault> faultOf(Vote vote) {
-        return faultOfPlace("vote", vote.height(), vote.round())
+        return faultOfHeightAndRound("vote", vote.height(), vote.round())
                 .or(() -> faultOfUtxo(vote))
-                .or(() -> faultOfMember(vote.voter()))
+                .or(() -> faultOfVoter(vote.voter()))
                 .or(() ->
                         faultOfSignature(
                                 vote.voter(),
@@ -91,7 +91,7 @@ public final class ConsensusVerifier {
     }
 
     private Optional<Fault> faultOf(Proposal proposal) {
-        return faultOfPlace("proposal", proposal.height(), proposal.round())
+        return faultOfHeightAndRound("proposal", proposal.height(), proposal.round())
                 .or(() -> faultOfLeader(proposal))
                 .or(() -> faultOfBlock(proposal))
                 .or(() ->
@@ -105,9 +105,9 @@ public final class ConsensusVerifier {
     private Optional<Fault> faultOf(CommitCertificate certificate, int needed) {
         List<PublicKey> voters =
                 certificate.signatures().stream().map(CommitSignature::voter).toList();
-        return faultOfPlace("certificate", certificate.height(), certificate.round())
-                .or(() -> faultOfNumber(voters, needed, Refusal.NO_QUORUM))
-                .or(() -> faultOfChoice(Optional.of(certificate.block())))
+        return faultOfHeightAndRound("certificate", certificate.height(), certificate.round())
+                .or(() -> faultOfVoterCount(voters, needed, Refusal.NO_QUORUM))
+                .or(() -> faultOfBlockHash(Optional.of(certificate.block())))
                 .or(() -> faultOfSignatures(certificate));
     }
 
@@ -117,7 +117,7 @@ public final class ConsensusVerifier {
         return firstFault(
                 certificate.signatures().stream()
                         .map(signed ->
-                                faultOfMember(signed.voter())
+                                faultOfVoter(signed.voter())
                                         .or(() ->
                                                 faultOfSignature(
                                                         signed.voter(),
@@ -135,7 +135,7 @@ public final class ConsensusVerifier {
                 certificate.utxo());
     }
 
-    private Optional<Fault> faultOfPlace(String kind, long height, int round) {
+    private Optional<Fault> faultOfHeightAndRound(String kind, long height, int round) {
         if (height != context.height()) {
             return fault(
                     Refusal.OTHER_HEIGHT,
@@ -158,16 +158,16 @@ public final class ConsensusVerifier {
         if (!commitsBlock && !vote.utxo().equals(Hash.ZERO)) {
             return fault(Refusal.MALFORMED, "a prevote or a nil vote must not have a UTXO digest");
         }
-        return faultOfChoice(vote.block());
+        return faultOfBlockHash(vote.block());
     }
 
-    private static Optional<Fault> faultOfChoice(Optional<Hash> block) {
+    private static Optional<Fault> faultOfBlockHash(Optional<Hash> block) {
         return block.filter(Hash.ZERO::equals).isPresent()
                 ? fault(Refusal.MALFORMED, "a vote for a block has the hash of nil")
                 : Optional.empty();
     }
 
-    private Optional<Fault> faultOfMember(PublicKey key) {
+    private Optional<Fault> faultOfVoter(PublicKey key) {
         return context.members().contains(key)
                 ? Optional.empty()
                 : fault(
@@ -208,16 +208,19 @@ public final class ConsensusVerifier {
         if (validRound.isEmpty()) {
             return proposal.justification().isEmpty()
                     ? Optional.empty()
-                    : fault(Refusal.BAD_JUSTIFICATION, "the proposal has prevotes but no valid round");
+                    : fault(
+                            Refusal.BAD_JUSTIFICATION,
+                            "the proposal has prevotes but no valid round");
         }
         int claimed = validRound.getAsInt();
         if (claimed < 0 || claimed >= proposal.round()) {
             return fault(
-                    Refusal.BAD_JUSTIFICATION, "the valid round %d is not an earlier round".formatted(claimed));
+                    Refusal.BAD_JUSTIFICATION,
+                    "the valid round %d is not an earlier round".formatted(claimed));
         }
         List<PublicKey> voters = proposal.justification().stream().map(Vote::voter).toList();
         Hash block = proposal.block().hash();
-        return faultOfNumber(voters, context.members().quorum(), Refusal.BAD_JUSTIFICATION)
+        return faultOfVoterCount(voters, context.members().quorum(), Refusal.BAD_JUSTIFICATION)
                 .or(() ->
                         firstFault(
                                 proposal.justification().stream()
@@ -231,11 +234,13 @@ public final class ConsensusVerifier {
                         && vote.choice().equals(VoteTarget.prevote(block));
         return proves
                 ? faultOf(vote).map(fault -> new Fault(Refusal.BAD_JUSTIFICATION, fault.sentence()))
-                : fault(Refusal.BAD_JUSTIFICATION, "a vote in the proof of lock has the wrong step, round or block");
+                : fault(
+                        Refusal.BAD_JUSTIFICATION,
+                        "a vote in the proof of lock has the wrong step, round or block");
     }
 
     /** Rejects duplicate voters, which bounds the list by n, before any costly signature check. */
-    private Optional<Fault> faultOfNumber(List<PublicKey> voters, int needed, Refusal tooFew) {
+    private Optional<Fault> faultOfVoterCount(List<PublicKey> voters, int needed, Refusal tooFew) {
         int size = context.members().size();
         Set<PublicKey> distinct = new TreeSet<>(voters.subList(0, Math.min(voters.size(), size)));
         if (distinct.size() < voters.size()) {

@@ -15,9 +15,8 @@ import java.util.List;
  * @param set number of the voter set; the genesis set is 0
  */
 public record FinalityCertificate(Hash txid, long set, List<Approval> approvals) {
-    private static final int LEAST_STEP_BYTES = 1 + Hash.LENGTH;
-    private static final int LEAST_APPROVAL_BYTES =
-            PublicKey.LENGTH + Signature.LENGTH + Long.BYTES;
+    private static final int MIN_STEP_BYTES = 1 + Hash.LENGTH;
+    private static final int MIN_APPROVAL_BYTES = PublicKey.LENGTH + Signature.LENGTH + Long.BYTES;
 
     public FinalityCertificate {
         approvals = List.copyOf(approvals);
@@ -38,7 +37,7 @@ public record FinalityCertificate(Hash txid, long set, List<Approval> approvals)
         BincodeReader in = new BincodeReader(image);
         FinalityCertificate certificate =
                 new FinalityCertificate(
-                        in.hash(), in.u64(), in.list(LEAST_APPROVAL_BYTES, () -> readApproval(in)));
+                        in.hash(), in.u64(), in.list(MIN_APPROVAL_BYTES, () -> readApproval(in)));
         in.end();
         return certificate;
     }
@@ -54,8 +53,6 @@ public record FinalityCertificate(Hash txid, long set, List<Approval> approvals)
                 new PublicKey(in.raw(PublicKey.LENGTH)),
                 new Signature(in.raw(Signature.LENGTH)),
                 new MerklePath(
-                        in.list(
-                                LEAST_STEP_BYTES,
-                                () -> new MerklePath.Step(in.bool(), in.hash()))));
+                        in.list(MIN_STEP_BYTES, () -> new MerklePath.Step(in.bool(), in.hash()))));
     }
 }

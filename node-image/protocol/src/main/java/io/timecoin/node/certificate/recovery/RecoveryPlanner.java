@@ -53,7 +53,7 @@ final class RecoveryPlanner {
         BlockHeader below = highest.head();
         Membership before = highest.membership();
         for (Block kept : blocks) {
-            requireWhole(kept, below);
+            requireValidBlock(kept, below);
             below = kept.header();
             before = after(before, kept);
         }
@@ -116,7 +116,7 @@ final class RecoveryPlanner {
         return highest;
     }
 
-    private static void requireWhole(Block block, BlockHeader below) {
+    private static void requireValidBlock(Block block, BlockHeader below) {
         Optional<String> fault =
                 block.header().previousHash().equals(below.hash())
                         ? BlockRules.faultOfBody(block)

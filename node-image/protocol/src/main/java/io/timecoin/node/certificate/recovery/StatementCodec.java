@@ -67,25 +67,25 @@ final class StatementCodec {
                     .list(statement.prevoted().stream().toList(), this::prevoted)
                     .list(
                             statement.signedRecord().stream().toList(),
-                            record -> once(record, this::record))
+                            record -> writeDeduplicated(record, this::record))
                     .u64(statement.handover())
                     .list(statement.locks(), this::locked);
         }
 
         private void prevoted(Statement.Prevoted prevoted) {
             out.u32(prevoted.round());
-            once(prevoted.block(), block -> out.bytes(Bincode.encode(block)));
+            writeDeduplicated(prevoted.block(), block -> out.bytes(Bincode.encode(block)));
             out.list(
                     prevoted.prevotes(),
                     vote -> out.raw(vote.voter().bytes()).raw(vote.signature().bytes()));
         }
 
         private void locked(Statement.Locked lock) {
-            once(lock.transaction(), payment -> out.bytes(Bincode.encode(payment)));
+            writeDeduplicated(lock.transaction(), payment -> out.bytes(Bincode.encode(payment)));
             out.bool(lock.isFinal());
         }
 
-        private <T> void once(T part, Consumer<T> body) {
+        private <T> void writeDeduplicated(T part, Consumer<T> body) {
             int number = numbers.getOrDefault(part, NEW);
             out.u32(number);
             if (number == NEW) {
@@ -125,7 +125,11 @@ final class StatementCodec {
                     Bincode.decodeHeader(in.bytes()),
                     MembershipCodec.read(in.bytes()),
                     in.list(Integer.BYTES, this::prevoted).stream().findFirst(),
-                    in.list(Integer.BYTES, () -> once(RecoveryRecord.class, this::record)).stream()
+                    in
+                            .list(
+                                    Integer.BYTES,
+                                    () -> readDeduplicated(RecoveryRecord.class, this::record))
+                            .stream()
                             .findFirst(),
                     in.u64(),
                     in.list(Integer.BYTES, this::locked));
@@ -134,7 +138,7 @@ final class StatementCodec {
         private Statement.Prevoted prevoted() {
             return new Statement.Prevoted(
                     in.u32(),
-                    once(Block.class, () -> Bincode.decodeBlock(in.bytes())),
+                    readDeduplicated(Block.class, () -> Bincode.decodeBlock(in.bytes())),
                     in.list(PublicKey.LENGTH + Signature.LENGTH, this::prevote));
         }
 
@@ -146,11 +150,12 @@ final class StatementCodec {
 
         private Statement.Locked locked() {
             return new Statement.Locked(
-                    once(Transaction.class, () -> Bincode.decodeTransaction(in.bytes())),
+                    readDeduplicated(
+                            Transaction.class, () -> Bincode.decodeTransaction(in.bytes())),
                     in.bool());
         }
 
-        private <T> T once(Class<T> type, Supplier<T> body) {
+        private <T> T readDeduplicated(Class<T> type, Supplier<T> body) {
             int number = in.u32();
             if (number == NEW) {
                 T part = body.get();
@@ -158,7 +163,8 @@ final class StatementCodec {
                 return part;
             }
             if (number < 0 || number > parts.size() || !type.isInstance(parts.get(number - 1))) {
-                throw in.malformed("part " + number + " does not refer to an earlier " + type.getSimpleName());
+                throw in.malformed(
+                        "part " + number + " does not refer to an earlier " + type.getSimpleName());
             }
             return type.cast(parts.get(number - 1));
         }

@@ -38,7 +38,7 @@ public final class Applier {
     public static final String FIELD_MANAGER = "time-operator";
 
     /** Status codes of a definitive rejection: the object is invalid, or violates a quota or policy. */
-    private static final Set<Integer> REFUSALS =
+    private static final Set<Integer> REJECTION_CODES =
             Set.of(HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_FORBIDDEN, 422);
 
     /** The error text of server-side apply for an unknown field. */
@@ -93,20 +93,20 @@ public final class Applier {
         DesiredObject object = new DesiredObject(desired);
         Optional<? extends HasMetadata> live = known.isPresent() ? known : read(desired);
         if (live.isPresent()) {
-            refuseForeign(live.get());
-            if (object.isHeldBy(live.get())) {
-                settled.keep(live.get(), recipe);
+            requireOwned(live.get());
+            if (object.matches(live.get())) {
+                settled.put(live.get(), recipe);
                 return;
             }
         }
         LOG.info("applying {} {}", desired.getKind(), desired.getMetadata().getName());
         try {
-            client.resource(object.stamped())
+            client.resource(object.withHash())
                     .fieldManager(FIELD_MANAGER)
                     .forceConflicts()
                     .serverSideApply();
         } catch (KubernetesClientException e) {
-            throw refusal(desired, e);
+            throw toIncident(desired, e);
         }
     }
 
@@ -122,7 +122,7 @@ public final class Applier {
             apply(desired, live);
             return live.orElseGet(() -> client.resource(desired).require());
         } catch (KubernetesClientException e) {
-            throw refusal(desired, e);
+            throw toIncident(desired, e);
         }
     }
 
@@ -130,7 +130,7 @@ public final class Applier {
      * Validates an object with a server-side dry run. Retries are off, because the client would retry an unknown-field
      * error for a minute.
      */
-    public void check(HasMetadata desired) throws IncidentException {
+    public void dryRun(HasMetadata desired) throws IncidentException {
         KubernetesClient once =
                 client.newClient(new RequestConfigBuilder().withRequestRetryBackoffLimit(0).build())
                         .adapt(KubernetesClient.class);
@@ -141,18 +141,18 @@ public final class Applier {
                     .forceConflicts()
                     .serverSideApply();
         } catch (KubernetesClientException e) {
-            throw refusal(desired, e);
+            throw toIncident(desired, e);
         }
     }
 
     /** Whether the API server rejected the request definitively, so that a retry is pointless. */
-    public static boolean isRefusal(KubernetesClientException e) {
-        return REFUSALS.contains(e.getCode());
+    public static boolean isRejection(KubernetesClientException e) {
+        return REJECTION_CODES.contains(e.getCode());
     }
 
     /** Converts a rejection, which needs manual action, to an incident. Rethrows other errors for a retry. */
-    private static IncidentException refusal(HasMetadata desired, KubernetesClientException e) {
-        if (!isRefusal(e) && !isUnknownField(e)) {
+    private static IncidentException toIncident(HasMetadata desired, KubernetesClientException e) {
+        if (!isRejection(e) && !isUnknownField(e)) {
             throw e;
         }
         return new IncidentException(
@@ -183,16 +183,16 @@ public final class Applier {
             return created;
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw refusal(object, e);
+                throw toIncident(object, e);
             }
             T live = read(object).orElseThrow(() -> e);
-            refuseForeign(live);
+            requireOwned(live);
             return live;
         }
     }
 
     /** Whether the network's namespace is terminating. A dry run shows this without cluster-wide permissions. */
-    public boolean isNamespaceGoing() {
+    public boolean isNamespaceTerminating() {
         ConfigMap trial =
                 new ConfigMapBuilder()
                         .withNewMetadata()
@@ -204,7 +204,7 @@ public final class Applier {
             client.resource(trial).dryRun().create();
             return false;
         } catch (KubernetesClientException e) {
-            if (!isRefusal(e)) {
+            if (!isRejection(e)) {
                 throw e;
             }
             return Optional.ofNullable(e.getStatus()).map(Status::getDetails).stream()
@@ -246,7 +246,7 @@ public final class Applier {
     }
 
     /** Requests a volume expansion. */
-    public void grow(PersistentVolumeClaim claim, String size) {
+    public void expand(PersistentVolumeClaim claim, String size) {
         LOG.info("expanding {} to {}", claim.getMetadata().getName(), size);
         client.resource(claim)
                 .patch(
@@ -271,13 +271,13 @@ public final class Applier {
             return;
         }
         if (client.supports(unwanted.getApiVersion(), unwanted.getKind())) {
-            deleteIfOwn(unwanted);
+            deleteIfOwned(unwanted);
         }
-        settled.keep(uid, spec, unwanted.getKind());
+        settled.put(uid, spec, unwanted.getKind());
     }
 
     /** Deletes the object of this kind and name if the network owns it. A Forbidden response is only logged. */
-    public void deleteIfOwn(HasMetadata unwanted) {
+    public void deleteIfOwned(HasMetadata unwanted) {
         try {
             read(unwanted)
                     .filter(live -> live.hasOwnerReferenceFor(network))
@@ -297,9 +297,9 @@ public final class Applier {
     }
 
     /** Deletes a Pod with a short grace period, if it still has this UID. */
-    public void endPod(String name, String uid) {
+    public void deletePodWithShortGrace(String name, String uid) {
         LOG.info("deleting Pod {} with a short grace period", name);
-        deletion().end(name, uid);
+        deletion().deleteWithShortGrace(name, uid);
     }
 
     private PodDeletion deletion() {
@@ -315,7 +315,7 @@ public final class Applier {
      */
     public void adopt(HasMetadata live, Map<String, String> labels, List<OwnerReference> owners)
             throws IncidentException {
-        refuseForeign(live);
+        requireOwned(live);
         ObjectMeta metadata = live.getMetadata();
         if (!metadata.getOwnerReferences().equals(owners)
                 || !metadata.getLabels().entrySet().containsAll(labels.entrySet())) {
@@ -331,7 +331,7 @@ public final class Applier {
                                 "ownerReferences",
                                 owners));
             } catch (KubernetesClientException e) {
-                throw refusal(live, e);
+                throw toIncident(live, e);
             }
         }
     }
@@ -354,7 +354,7 @@ public final class Applier {
     }
 
     /** Sets one annotation without optimistic locking, for objects that other controllers update often. */
-    public void mark(HasMetadata live, String annotation, String value) {
+    public void annotateUnconditionally(HasMetadata live, String annotation, String value) {
         patchMetadata(live, Map.of("annotations", Map.of(annotation, value)));
     }
 
@@ -366,14 +366,14 @@ public final class Applier {
     }
 
     /** Raises an incident if the object does not belong to this network. */
-    public void refuseForeign(HasMetadata live) throws IncidentException {
+    public void requireOwned(HasMetadata live) throws IncidentException {
         String name = network.getMetadata().getName();
         Optional<OwnerReference> another =
                 live.getMetadata().getOwnerReferences().stream()
                         .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                         .filter(owner -> !owner.getUid().equals(network.getMetadata().getUid()))
                         .findFirst();
-        if (another.filter(owner -> isNamesake(owner, name)).isPresent()) {
+        if (another.filter(owner -> isSameNamedNetwork(owner, name)).isPresent()) {
             throw new IncidentException(
                     Incident.Reason.PREDECESSOR_GOING,
                     "%s %s belongs to the TimeNetwork %s that was deleted earlier: waiting for Kubernetes to remove it"
@@ -388,7 +388,7 @@ public final class Applier {
         }
     }
 
-    private boolean isNamesake(OwnerReference owner, String name) {
+    private boolean isSameNamedNetwork(OwnerReference owner, String name) {
         return owner.getKind().equals(network.getKind()) && owner.getName().equals(name);
     }
 }

@@ -42,7 +42,7 @@ final class DesiredObject {
         hash = hash(tree);
     }
 
-    HasMetadata stamped() {
+    HasMetadata withHash() {
         HasMetadata copy = KUBERNETES.clone(object);
         SortedMap<String, String> annotations = new TreeMap<>(copy.getMetadata().getAnnotations());
         annotations.put(Labels.APPLIED, hash);
@@ -50,9 +50,9 @@ final class DesiredObject {
         return copy;
     }
 
-    boolean isHeldBy(HasMetadata live) {
+    boolean matches(HasMetadata live) {
         return Labels.findAnnotation(live, Labels.APPLIED).filter(hash::equals).isPresent()
-                && holds(tree(live), tree);
+                && isSatisfied(tree(live), tree);
     }
 
     private static JsonNode tree(HasMetadata object) {
@@ -68,18 +68,20 @@ final class DesiredObject {
         }
     }
 
-    private static boolean holds(String field, JsonNode live, JsonNode desired) {
-        return holds(live, desired) && (!SELECTORS.contains(field) || holds(desired, live));
+    private static boolean isSatisfied(String field, JsonNode live, JsonNode desired) {
+        return isSatisfied(live, desired)
+                && (!SELECTORS.contains(field) || isSatisfied(desired, live));
     }
 
-    private static boolean holds(JsonNode live, JsonNode desired) {
+    private static boolean isSatisfied(JsonNode live, JsonNode desired) {
         if (isEmpty(desired)) {
             return true;
         }
         if (desired.isObject()) {
             return desired.properties().stream()
                     .allMatch(field ->
-                            holds(field.getKey(), live.path(field.getKey()), field.getValue()));
+                            isSatisfied(
+                                    field.getKey(), live.path(field.getKey()), field.getValue()));
         }
         if (desired.isArray() && isNamed(desired)) {
             // The API server merges by name, so others may add elements such as a sidecar.
@@ -87,12 +89,12 @@ final class DesiredObject {
                     .allMatch(element ->
                             live.valueStream()
                                     .filter(other -> other.path(NAME).equals(element.path(NAME)))
-                                    .anyMatch(other -> holds(other, element)));
+                                    .anyMatch(other -> isSatisfied(other, element)));
         }
         if (desired.isArray()) {
             return live.size() == desired.size()
                     && IntStream.range(0, desired.size())
-                            .allMatch(i -> holds(live.path(i), desired.get(i)));
+                            .allMatch(i -> isSatisfied(live.path(i), desired.get(i)));
         }
         return live.equals(desired) || isSameQuantity(live.asText(), desired.asText());
     }

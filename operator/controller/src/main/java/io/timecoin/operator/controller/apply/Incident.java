@@ -1,6 +1,6 @@
 package io.timecoin.operator.controller.apply;
 
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 
 /**
  * Describes a problem that blocks the reconcile: nothing is created, replaced or deleted until it is resolved.
@@ -9,8 +9,8 @@ import io.timecoin.operator.rollout.status.Finding;
  */
 public record Incident(Reason reason, String message) {
     /** Returns the incident as a False condition, for an optional component that must not block the network. */
-    public Finding finding(String condition) {
-        return new Finding(condition, false, reason.text(), message);
+    public ConditionResult toCondition(String condition) {
+        return new ConditionResult(condition, false, reason.text(), message);
     }
 
     /** The cause of an incident. */

@@ -13,7 +13,7 @@ record PodDeletion(KubernetesClient client, String namespace) {
     private static final Logger LOG = LoggerFactory.getLogger(PodDeletion.class);
 
     /** Grace period for a masternode that must not wait; its essential state is always on disk. */
-    private static final long END_SECONDS = 10;
+    private static final long SHORT_GRACE_SECONDS = 10;
 
     /** Deletes the Pod with its full grace period. */
     void delete(String name, String uid) {
@@ -21,8 +21,11 @@ record PodDeletion(KubernetesClient client, String namespace) {
     }
 
     /** Deletes the Pod with a short grace period. The kubelet does not shorten that of a Pod already terminating. */
-    void end(String name, String uid) {
-        delete(name, uid, new DeleteOptionsBuilder().withGracePeriodSeconds(END_SECONDS).build());
+    void deleteWithShortGrace(String name, String uid) {
+        delete(
+                name,
+                uid,
+                new DeleteOptionsBuilder().withGracePeriodSeconds(SHORT_GRACE_SECONDS).build());
     }
 
     private void delete(String name, String uid, DeleteOptions grace) {

@@ -199,7 +199,9 @@ record ConsoleObjects(TimeNetwork network, Service owner) {
                 .addToLimits("memory", new Quantity("320Mi"))
                 .endResources()
                 .withSecurityContext(
-                        NodeContainer.withoutRights().withReadOnlyRootFilesystem(true).build())
+                        NodeContainer.restrictedSecurityContext()
+                                .withReadOnlyRootFilesystem(true)
+                                .build())
                 .addNewVolumeMount()
                 .withName("tmp")
                 .withMountPath("/tmp")

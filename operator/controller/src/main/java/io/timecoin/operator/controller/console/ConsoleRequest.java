@@ -52,7 +52,7 @@ record ConsoleRequest(String id, String action, String generation) {
     }
 
     /** Returns the merge patch that submits this request, replacing the previous one. */
-    String submission() {
+    String submitPatch() {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("data")
                 .put(ID, id)
@@ -63,7 +63,7 @@ record ConsoleRequest(String id, String action, String generation) {
     }
 
     /** Returns the merge patch that completes the pending request; it conflicts if the ConfigMap has changed. */
-    static String ending(ConfigMap requests, String outcome) {
+    static String completionPatch(ConfigMap requests, String outcome) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata")
                 .put("resourceVersion", requests.getMetadata().getResourceVersion());
@@ -82,7 +82,7 @@ record ConsoleRequest(String id, String action, String generation) {
     private static String action(NetworkChange change) {
         return switch (change) {
             case PAUSE -> "pause";
-            case GO_ON -> "resume";
+            case RESUME -> "resume";
             case PROMOTE -> "promote";
             case ROLL_BACK -> "roll-back";
         };

@@ -13,11 +13,11 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.observe.ClusterView;
-import io.timecoin.operator.controller.status.EventWriter;
+import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.platform.PreviousImage;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.KnownRules;
-import io.timecoin.operator.rollout.pass.Promotions;
+import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
     private static final String FIELD_MANAGER = "time-console";
 
     /** Executes or rejects the pending request, if any; returns whether it was executed. */
-    public boolean serve(Instant now) {
+    public boolean processPending(Instant now) {
         Optional<ConfigMap> requests =
                 cluster.find(ConfigMap.class, new Names(network.getMetadata().getName()).console())
                         .filter(_ -> network.getSpec().console().enabled());
@@ -45,13 +45,13 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
             return false;
         }
         try {
-            String done = carryOut(request.get());
-            new EventWriter(client, network)
-                    .tell("ConsoleRequest", "the console asked to " + done, false, now);
-            end(requests.get(), ConsoleRequest.DONE);
+            String done = execute(request.get());
+            new EventRecorder(client, network)
+                    .emit("ConsoleRequest", "the console asked to " + done, false, now);
+            complete(requests.get(), ConsoleRequest.DONE);
             return true;
         } catch (RefusedException e) {
-            end(requests.get(), String.valueOf(e.getMessage()));
+            complete(requests.get(), String.valueOf(e.getMessage()));
             return false;
         }
     }
@@ -63,7 +63,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
     }
 
     /** Executes the request and returns a description for the event. */
-    private String carryOut(ConsoleRequest request) throws RefusedException {
+    private String execute(ConsoleRequest request) throws RefusedException {
         NetworkChange change =
                 request.change()
                         .orElseThrow(() ->
@@ -78,7 +78,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
                 set("/spec/rollout/paused", true);
                 yield "pause rollouts";
             }
-            case GO_ON -> {
+            case RESUME -> {
                 set("/spec/rollout/paused", false);
                 yield "resume rollouts";
             }
@@ -150,12 +150,12 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
     }
 
     /** A console must not be able to stop a reconcile, for example by making its ConfigMap immutable. */
-    private void end(ConfigMap requests, String outcome) {
+    private void complete(ConfigMap requests, String outcome) {
         try {
             client.resource(requests)
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
-                            ConsoleRequest.ending(requests, outcome));
+                            ConsoleRequest.completionPatch(requests, outcome));
         } catch (KubernetesClientException e) {
             LOG.info("the console's request was not answered: {}", e.getMessage());
         }

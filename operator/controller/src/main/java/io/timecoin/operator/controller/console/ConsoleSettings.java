@@ -53,7 +53,8 @@ public record ConsoleSettings(String network, List<String> hosts) {
 
     /** Starts the console on all interfaces, for the network in the client's namespace. */
     public Console serve(KubernetesClient client) throws IOException {
-        WatchedPods watched = new WatchedPods(client, client.getNamespace(), new Names(network));
+        KubernetesConsoleBackend watched =
+                new KubernetesConsoleBackend(client, client.getNamespace(), new Names(network));
         return Console.start(
                 watched,
                 new InetSocketAddress(Names.CONSOLE_PORT),

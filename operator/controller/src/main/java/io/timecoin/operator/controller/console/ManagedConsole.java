@@ -14,7 +14,7 @@ import io.timecoin.operator.controller.resources.KeySecret;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,22 +34,22 @@ public record ManagedConsole(
     private static final String CONDITION = "ConsoleAvailable";
 
     /** Creates, repairs or deletes the console; returns its condition if it is enabled. */
-    public Optional<Finding> follow(List<MasternodeIdentity> masternodes) {
+    public Optional<ConditionResult> reconcile(List<MasternodeIdentity> masternodes) {
         if (!network.getSpec().console().enabled()) {
             cluster.find(Service.class, names().console()).ifPresent(applier::delete);
             return Optional.empty();
         }
         try {
-            return Optional.of(run(masternodes));
+            return Optional.of(deploy(masternodes));
         } catch (IncidentException e) {
-            return Optional.of(e.incident().finding(CONDITION));
+            return Optional.of(e.incident().toCondition(CONDITION));
         }
     }
 
-    private Finding run(List<MasternodeIdentity> masternodes) throws IncidentException {
+    private ConditionResult deploy(List<MasternodeIdentity> masternodes) throws IncidentException {
         Optional<String> own = image.get();
         if (own.isEmpty()) {
-            return new Finding(
+            return new ConditionResult(
                     CONDITION,
                     false,
                     "ImageUnknown",
@@ -68,13 +68,13 @@ public record ManagedConsole(
         Deployment deployment =
                 applier.ensure(objects.deployment(own.get(), credentials), Optional.empty());
         return Readiness.isDeploymentReady(deployment)
-                ? new Finding(
+                ? new ConditionResult(
                         CONDITION,
                         true,
                         "AsExpected",
                         "Service %s is listening on port %d"
                                 .formatted(names().console(), Names.CONSOLE_PORT))
-                : new Finding(
+                : new ConditionResult(
                         CONDITION,
                         false,
                         "NotReady",

@@ -17,7 +17,7 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.TestnetFunding;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +57,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     /** Reports a key that the network had and has lost. Masternodes run without it, so this blocks nothing. */
-    public Optional<Finding> loss(NetworkMembers identity) {
+    public Optional<ConditionResult> checkForLoss(NetworkMembers identity) {
         ChainSpec chain = network.getSpec().chain();
         boolean hadKey =
                 chain.join() == null
@@ -71,7 +71,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
             return Optional.empty();
         }
         return Optional.of(
-                new Finding(
+                new ConditionResult(
                         "FundingKeyAvailable",
                         false,
                         LOST,
@@ -110,7 +110,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     /** Gives the Secret the same owners as the genesis. A user-supplied Secret is not in the view, and is skipped. */
-    void own() throws IncidentException {
+    void adoptSecret() throws IncidentException {
         Optional<Secret> made = cluster.find(Secret.class, FundingSecret.name(network));
         if (made.isPresent()) {
             applier.adopt(

@@ -72,7 +72,7 @@ public final class Identities {
         this.names = new Names(network.getMetadata().getName());
         this.wanted =
                 Masternodes.of(network.getSpec()).stream()
-                        .map(Masternodes.Wanted::name)
+                        .map(Masternodes.Desired::name)
                         .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -84,7 +84,7 @@ public final class Identities {
         if (live.isPresent()) {
             applier.adopt(
                     live.get(), Labels.ofNetwork(names.network()), Ownership.ofIdentity(network));
-            funding.own();
+            funding.adoptSecret();
         }
         JoinSpec join = network.getSpec().chain().join();
         if (join != null) {
@@ -94,8 +94,8 @@ public final class Identities {
             return members(
                     told,
                     join.genesisHash(),
-                    inOrder(keys.sinceGenesis(Set.of(), _ -> true)),
-                    this::isThereOrWanted);
+                    sorted(keys.joinedAfterGenesis(Set.of(), _ -> true)),
+                    this::existsOrIsDesired);
         }
         Genesis genesis = live.isPresent() ? read(live.get()) : create();
         requireSameChain(genesis);
@@ -103,11 +103,11 @@ public final class Identities {
                 Optional.of(genesis),
                 genesis.hash().toHex(),
                 masternodes(genesis),
-                one -> hasPlace(genesis, one));
+                one -> isCurrentMember(genesis, one));
     }
 
     /** Derives the members from the genesis and StatefulSets when {@link #ensure} fails, without checks or writes. */
-    public NetworkMembers known() {
+    public NetworkMembers readWithoutChecks() {
         Optional<Genesis> genesis =
                 cluster.find(ConfigMap.class, names.genesis()).flatMap(this::readIfValid);
         Map<String, MasternodeIdentity> all = new TreeMap<>();
@@ -115,7 +115,7 @@ public final class Identities {
                 .flatMap(own ->
                         own.members().stream()
                                 .map(MasternodeIdentity::of)
-                                .filter(one -> hasPlace(own, one)))
+                                .filter(one -> isCurrentMember(own, one)))
                 .forEach(one -> all.put(one.name(), one));
         cluster.all(StatefulSet.class).stream()
                 .flatMap(set -> MasternodeStatefulSet.identity(set).stream())
@@ -123,7 +123,7 @@ public final class Identities {
         return new NetworkMembers(
                 genesis,
                 genesis.map(known -> known.hash().toHex()).orElse(""),
-                inOrder(List.copyOf(all.values())),
+                sorted(List.copyOf(all.values())),
                 List.of());
     }
 
@@ -153,11 +153,11 @@ public final class Identities {
                 genesis.members().stream()
                         .map(Member::name)
                         .collect(Collectors.toUnmodifiableSet());
-        all.addAll(keys.sinceGenesis(names, tier -> !isFixed(genesis, tier)));
-        return inOrder(all);
+        all.addAll(keys.joinedAfterGenesis(names, tier -> !isFixed(genesis, tier)));
+        return sorted(all);
     }
 
-    private List<MasternodeIdentity> inOrder(List<MasternodeIdentity> masternodes) {
+    private List<MasternodeIdentity> sorted(List<MasternodeIdentity> masternodes) {
         return masternodes.stream()
                 .sorted(
                         Comparator.comparingInt(this::poolPosition)
@@ -171,7 +171,7 @@ public final class Identities {
         List<MasternodeIdentity> masternodes = new ArrayList<>();
         for (Member member : genesis.members()) {
             MasternodeIdentity masternode = MasternodeIdentity.of(member);
-            if (hasPlace(genesis, masternode) || keys.isKept(masternode)) {
+            if (isCurrentMember(genesis, masternode) || keys.exists(masternode)) {
                 keys.require(masternode);
                 masternodes.add(masternode);
             }
@@ -180,9 +180,9 @@ public final class Identities {
     }
 
     /** Whether a masternode exists or is desired. If admission is closed, only one declared lost can leave. */
-    private boolean hasPlace(Genesis genesis, MasternodeIdentity masternode) {
+    private boolean isCurrentMember(Genesis genesis, MasternodeIdentity masternode) {
         return (isFixed(genesis, masternode.tier()) && !network.getSpec().isLost(masternode.name()))
-                || isThereOrWanted(masternode);
+                || existsOrIsDesired(masternode);
     }
 
     /** Whether no node of this tier can join or leave; nodes of tier None are not registered on the chain. */
@@ -190,7 +190,7 @@ public final class Identities {
         return genesis.admission() == AdmissionRule.CLOSED && tier != Tier.NONE;
     }
 
-    private boolean isThereOrWanted(MasternodeIdentity masternode) {
+    private boolean existsOrIsDesired(MasternodeIdentity masternode) {
         return wanted.contains(masternode.name())
                 || cluster.find(StatefulSet.class, names.statefulSet(masternode.name()))
                         .isPresent();
@@ -252,7 +252,7 @@ public final class Identities {
     private Genesis read(ConfigMap stored) throws IncidentException {
         Optional<Genesis> known = geneses.find(stored);
         Genesis genesis = known.isPresent() ? known.get() : parse(stored);
-        geneses.keep(stored, genesis);
+        geneses.put(stored, genesis);
         ChainSpec chain = network.getSpec().chain();
         if (chain.join() != null) {
             requireJoined(stored, genesis, chain, chain.join().genesisHash());

@@ -62,7 +62,7 @@ public final class KeySecrets {
     /** Returns the keys of all masternodes in the spec, creating missing ones. */
     List<KeyedMasternode> ensureAll() throws IncidentException {
         List<KeyedMasternode> keyed = new ArrayList<>();
-        for (Masternodes.Wanted wanted : Masternodes.of(network.getSpec())) {
+        for (Masternodes.Desired wanted : Masternodes.of(network.getSpec())) {
             keyed.add(new KeyedMasternode(wanted, ensure(wanted)));
         }
         return keyed;
@@ -75,7 +75,7 @@ public final class KeySecrets {
      * @param ofGenesis the names of the genesis members
      * @param isAdmitted the tiers in which nodes can be added
      */
-    List<MasternodeIdentity> sinceGenesis(Set<String> ofGenesis, Predicate<Tier> isAdmitted)
+    List<MasternodeIdentity> joinedAfterGenesis(Set<String> ofGenesis, Predicate<Tier> isAdmitted)
             throws IncidentException {
         SortedMap<String, MasternodeIdentity> known = new TreeMap<>();
         for (StatefulSet set : cluster.all(StatefulSet.class)) {
@@ -95,7 +95,7 @@ public final class KeySecrets {
                 known.put(kept.get().name(), kept.get());
             }
         }
-        for (Masternodes.Wanted wanted : Masternodes.of(network.getSpec())) {
+        for (Masternodes.Desired wanted : Masternodes.of(network.getSpec())) {
             boolean isNew = !ofGenesis.contains(wanted.name()) && !known.containsKey(wanted.name());
             if (isNew && isAdmitted.test(wanted.pool().tier())) {
                 known.put(wanted.name(), identity(wanted, ensure(wanted)));
@@ -104,13 +104,13 @@ public final class KeySecrets {
         return known.values().stream().filter(one -> isAdmitted.test(one.tier())).toList();
     }
 
-    private static MasternodeIdentity identity(Masternodes.Wanted wanted, PublicKey key) {
+    private static MasternodeIdentity identity(Masternodes.Desired wanted, PublicKey key) {
         return new MasternodeIdentity(
                 wanted.name(), wanted.pool().name(), wanted.pool().tier(), key);
     }
 
     /** Whether the masternode's key Secret exists. */
-    boolean isKept(MasternodeIdentity masternode) {
+    boolean exists(MasternodeIdentity masternode) {
         return find(names.keySecret(masternode.name())).isPresent();
     }
 
@@ -128,7 +128,7 @@ public final class KeySecrets {
                             .formatted(name, masternode.name()));
         }
         adopt(secret.get(), masternode);
-        Optional<PublicKey> held = heldIn(secret.get());
+        Optional<PublicKey> held = derivePublicKey(secret.get());
         if (held.filter(masternode.key()::equals).isEmpty()) {
             throw new IncidentException(
                     Incident.Reason.KEY_MISMATCH,
@@ -151,10 +151,10 @@ public final class KeySecrets {
     }
 
     /** Derives the public key from the private key, which the node loads; the public key entry may be stale. */
-    private Optional<PublicKey> heldIn(Secret secret) {
+    private Optional<PublicKey> derivePublicKey(Secret secret) {
         try {
             PublicKey key = derived.find(secret).orElseGet(() -> KeySecret.key(secret).publicKey());
-            derived.keep(secret, key);
+            derived.put(secret, key);
             return Optional.of(key);
         } catch (IllegalArgumentException unusable) {
             return Optional.empty();
@@ -181,14 +181,14 @@ public final class KeySecrets {
         }
     }
 
-    private PublicKey ensure(Masternodes.Wanted wanted) throws IncidentException {
+    private PublicKey ensure(Masternodes.Desired wanted) throws IncidentException {
         String name = names.keySecret(wanted.name());
         Optional<Secret> known = find(name);
         if (known.isPresent()) {
-            applier.refuseForeign(known.get());
+            applier.requireOwned(known.get());
         }
         Secret secret = known.isPresent() ? known.get() : create(wanted);
-        return heldIn(secret)
+        return derivePublicKey(secret)
                 .orElseThrow(() ->
                         new IncidentException(
                                 Incident.Reason.KEY_MISMATCH,
@@ -196,10 +196,10 @@ public final class KeySecrets {
                                         .formatted(name)));
     }
 
-    private Secret create(Masternodes.Wanted wanted) throws IncidentException {
+    private Secret create(Masternodes.Desired wanted) throws IncidentException {
         SecretRef brought = wanted.pool().keySecretRef();
         MasternodeKey key =
-                brought == null ? MasternodeKey.generate() : brought(brought.name(), wanted);
+                brought == null ? MasternodeKey.generate() : importKey(brought.name(), wanted);
         return applier.createOnce(
                 KeySecret.of(
                         network,
@@ -209,7 +209,8 @@ public final class KeySecrets {
                         newToken()));
     }
 
-    private MasternodeKey brought(String name, Masternodes.Wanted wanted) throws IncidentException {
+    private MasternodeKey importKey(String name, Masternodes.Desired wanted)
+            throws IncidentException {
         String entry = Integer.toString(wanted.ordinal());
         try {
             return applier.read(named(name))

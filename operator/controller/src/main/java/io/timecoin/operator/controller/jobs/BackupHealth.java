@@ -6,7 +6,7 @@ import com.cronutils.parser.CronParser;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -16,10 +16,10 @@ import java.util.Optional;
 /**
  * Describes the health of a network's scheduled backups.
  *
- * @param finding the condition {@code BackedUp}
+ * @param result the condition {@code BackedUp}
  * @param lastSuccess when the newest backup was completed
  */
-public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
+public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess) {
     /** Condition reason if the last Job failed. */
     public static final String FAILED = "BackupFailed";
 
@@ -60,7 +60,7 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
     /** Returns the health before the first backup. */
     static BackupHealth noneYet() {
         return new BackupHealth(
-                new Finding(
+                new ConditionResult(
                         CONDITION,
                         "Unknown",
                         "NoBackupYet",
@@ -87,7 +87,7 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
         String logs = "kubectl logs -l %s=backup".formatted(Labels.MASTERNODE);
         if (unfinished.isPresent() && (status.getActive().isEmpty() || failedBefore)) {
             return new BackupHealth(
-                    new Finding(
+                    new ConditionResult(
                             CONDITION,
                             false,
                             FAILED,
@@ -103,11 +103,11 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
             String message =
                     "the backup that was due at %s has not completed: see kubectl describe cronjob %s, and %s"
                             .formatted(missed.get(), backups.getMetadata().getName(), logs);
-            return new BackupHealth(new Finding(CONDITION, false, OVERDUE, message), made);
+            return new BackupHealth(new ConditionResult(CONDITION, false, OVERDUE, message), made);
         }
         return made.map(time ->
                         new BackupHealth(
-                                new Finding(
+                                new ConditionResult(
                                         CONDITION,
                                         true,
                                         "AsExpected",
@@ -127,7 +127,7 @@ public record BackupHealth(Finding finding, Optional<Instant> lastSuccess) {
         }
     }
 
-    BackupHealth with(Finding other) {
+    BackupHealth with(ConditionResult other) {
         return new BackupHealth(other, lastSuccess);
     }
 }

@@ -68,7 +68,7 @@ public final class BackupTransfer {
         List<Path> files = filesIn(directory);
         while (!server.isClosed()) {
             Socket client = server.accept();
-            Thread.ofVirtual().start(() -> answer(client, directory, files, token));
+            Thread.ofVirtual().start(() -> handleClient(client, directory, files, token));
         }
     }
 
@@ -85,7 +85,8 @@ public final class BackupTransfer {
         return files;
     }
 
-    private static void answer(Socket client, Path directory, List<Path> files, String token) {
+    private static void handleClient(
+            Socket client, Path directory, List<Path> files, String token) {
         byte[] expected = token.getBytes(StandardCharsets.UTF_8);
         try (client) {
             client.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));

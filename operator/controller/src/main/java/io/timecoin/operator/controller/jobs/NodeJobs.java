@@ -39,13 +39,13 @@ final class NodeJobs {
     private static final String NO_MASTERNODE = "backup";
 
     /** Deadline of a backup Job, so that a hung one cannot block the next; blocks already fetched are kept. */
-    private static final Duration BACKUP_LIMIT = Duration.ofHours(6);
+    private static final Duration BACKUP_DEADLINE = Duration.ofHours(6);
 
     /** Length of the UID prefix that distinguishes networks of the same name. */
     private static final int UID_DIGITS = 8;
 
     /** Labels that mark the Pod of a masternode. */
-    private static final Set<String> OF_MASTERNODES =
+    private static final Set<String> MASTERNODE_LABELS =
             Set.of(
                     Labels.NETWORK,
                     Labels.POOL,
@@ -104,7 +104,7 @@ final class NodeJobs {
                         Names.KEY_VOLUME,
                         RpcVolumes.CLIENT_TOKENS,
                         RpcVolumes.TLS));
-        return namedBackups(network)
+        return backupsReference(network)
                 .edit()
                 .withNewSpec()
                 .withSchedule(spec.schedule())
@@ -115,7 +115,7 @@ final class NodeJobs {
                 .withNewJobTemplate()
                 .withNewSpec()
                 .withBackoffLimit(1)
-                .withActiveDeadlineSeconds(BACKUP_LIMIT.toSeconds())
+                .withActiveDeadlineSeconds(BACKUP_DEADLINE.toSeconds())
                 .withTemplate(template)
                 .endSpec()
                 .endJobTemplate()
@@ -124,7 +124,7 @@ final class NodeJobs {
     }
 
     /** Returns the CronJob with metadata only, for lookups. */
-    static CronJob namedBackups(TimeNetwork network) {
+    static CronJob backupsReference(TimeNetwork network) {
         String name = network.getMetadata().getName();
         return new CronJobBuilder()
                 .withMetadata(
@@ -134,13 +134,13 @@ final class NodeJobs {
 
     /** Returns whether a Job is running, has succeeded or has failed. */
     static RepairStep step(Job job) {
-        if (isSo(job, "Complete")) {
+        if (hasCondition(job, "Complete")) {
             return RepairStep.SUCCEEDED;
         }
-        return isSo(job, "Failed") ? RepairStep.FAILED : RepairStep.RUNNING;
+        return hasCondition(job, "Failed") ? RepairStep.FAILED : RepairStep.RUNNING;
     }
 
-    private static boolean isSo(Job job, String condition) {
+    private static boolean hasCondition(Job job, String condition) {
         return job.getStatus() != null
                 && job.getStatus().getConditions().stream()
                         .anyMatch(one ->
@@ -165,7 +165,7 @@ final class NodeJobs {
     /** Keeps the pool's custom labels but drops the network's, so that no Service or budget selects the Pod. */
     private static Map<String, String> labels(PodTemplateSpec masternode, RepairRequest request) {
         Map<String, String> labels = new TreeMap<>(masternode.getMetadata().getLabels());
-        labels.keySet().removeAll(OF_MASTERNODES);
+        labels.keySet().removeAll(MASTERNODE_LABELS);
         labels.put(Labels.MASTERNODE, request.masternode());
         return labels;
     }

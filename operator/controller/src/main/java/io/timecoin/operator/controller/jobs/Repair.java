@@ -15,7 +15,7 @@ import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-import io.timecoin.operator.rollout.pass.Hibernation;
+import io.timecoin.operator.rollout.reconcile.Hibernation;
 import java.util.Optional;
 
 /**
@@ -41,7 +41,7 @@ public final class Repair {
      * @param before the stored status
      * @param decided the status that says which masternodes are hibernated
      */
-    public Optional<RepairStatus> follow(TimeNetworkStatus before, TimeNetworkStatus decided)
+    public Optional<RepairStatus> reconcile(TimeNetworkStatus before, TimeNetworkStatus decided)
             throws IncidentException {
         Optional<String> asked = Labels.findAnnotation(network, Labels.REPAIR);
         if (asked.isEmpty() && before.repair() == null) {
@@ -55,7 +55,7 @@ public final class Repair {
             return Optional.empty();
         }
         return Optional.of(
-                job.isPresent() ? status(asked.get(), job.get()) : begin(asked.get(), decided));
+                job.isPresent() ? status(asked.get(), job.get()) : start(asked.get(), decided));
     }
 
     private Optional<Job> job() {
@@ -80,10 +80,10 @@ public final class Repair {
                 new RepairStatus(next, RepairStep.WAITING, "the previous Job to be deleted"));
     }
 
-    private RepairStatus begin(String text, TimeNetworkStatus decided) throws IncidentException {
+    private RepairStatus start(String text, TimeNetworkStatus decided) throws IncidentException {
         Optional<RepairRequest> request = RepairRequest.parse(text);
         if (request.isEmpty()) {
-            return new RepairStatus(text, RepairStep.FAILED, RepairRequest.FORM);
+            return new RepairStatus(text, RepairStep.FAILED, RepairRequest.USAGE);
         }
         String masternode = request.get().masternode();
         Optional<StatefulSet> set = cluster.find(StatefulSet.class, names.statefulSet(masternode));
@@ -91,7 +91,7 @@ public final class Repair {
             return new RepairStatus(
                     text, RepairStep.FAILED, "there is no masternode " + masternode);
         }
-        if (!Hibernation.isAsleep(decided, masternode)) {
+        if (!Hibernation.isHibernated(decided, masternode)) {
             return new RepairStatus(
                     text,
                     RepairStep.WAITING,
@@ -128,7 +128,7 @@ public final class Repair {
     }
 
     /** Whether a repair Job is running on the masternode's data; the masternode must not start meanwhile. */
-    public static boolean isAtWork(Optional<RepairStatus> repair, String masternode) {
+    public static boolean isRunningOn(Optional<RepairStatus> repair, String masternode) {
         return repair.filter(known -> known.step() == RepairStep.RUNNING)
                 .flatMap(known -> RepairRequest.parse(known.request()))
                 .filter(request -> request.masternode().equals(masternode))

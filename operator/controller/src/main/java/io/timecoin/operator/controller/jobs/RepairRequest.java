@@ -16,7 +16,7 @@ record RepairRequest(String masternode, List<String> command, Optional<String> b
     static final String BACKUPS = "/var/backups/time";
 
     /** The usage message for an invalid request. */
-    static final String FORM =
+    static final String USAGE =
             "write MASTERNODE verify, rebuild or resync, or MASTERNODE backup or restore CLAIM/FOLDER";
 
     private static final Pattern PLAIN = Pattern.compile("(\\S+) +(verify|rebuild|resync)");

@@ -9,7 +9,7 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.resources.RevisionContent;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -25,10 +25,10 @@ public record ScheduledBackups(
      *
      * @param stable the last revision that passed every gate; backups never use an unverified image
      */
-    public Optional<BackupHealth> follow(Optional<RevisionContent> stable) {
+    public Optional<BackupHealth> reconcile(Optional<RevisionContent> stable) {
         BackupSpec spec = network.getSpec().backup();
         if (spec == null) {
-            reported().ifPresent(_ -> applier.deleteIfOwn(NodeJobs.namedBackups(network)));
+            reported().ifPresent(_ -> applier.deleteIfOwned(NodeJobs.backupsReference(network)));
             return Optional.empty();
         }
         if (stable.isEmpty()) {
@@ -37,13 +37,13 @@ public record ScheduledBackups(
         try {
             PodTemplateSpec pool = stable.get().pools().sequencedValues().getFirst();
             return Optional.of(
-                    judge(
+                    evaluate(
                             spec,
                             applier.ensure(
                                     NodeJobs.backups(network, spec, pool), Optional.empty())));
         } catch (IncidentException e) {
             return Optional.of(
-                    BackupHealth.noneYet().with(e.incident().finding(BackupHealth.CONDITION)));
+                    BackupHealth.noneYet().with(e.incident().toCondition(BackupHealth.CONDITION)));
         }
     }
 
@@ -51,12 +51,12 @@ public record ScheduledBackups(
     public Optional<BackupHealth> observe() {
         return Optional.ofNullable(network.getSpec().backup())
                 .map(spec ->
-                        applier.read(NodeJobs.namedBackups(network))
-                                .map(live -> judge(spec, live))
+                        applier.read(NodeJobs.backupsReference(network))
+                                .map(live -> evaluate(spec, live))
                                 .orElseGet(BackupHealth::noneYet));
     }
 
-    private BackupHealth judge(BackupSpec spec, CronJob live) {
+    private BackupHealth evaluate(BackupSpec spec, CronJob live) {
         boolean failedBefore =
                 reported()
                         .filter(known -> known.getReason().equals(BackupHealth.FAILED))
@@ -65,7 +65,7 @@ public record ScheduledBackups(
         return applier.claim(spec.claimName()).isPresent()
                 ? health
                 : health.with(
-                        new Finding(
+                        new ConditionResult(
                                 BackupHealth.CONDITION,
                                 false,
                                 "ClaimMissing",

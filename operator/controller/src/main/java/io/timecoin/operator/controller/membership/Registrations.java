@@ -21,8 +21,8 @@ import io.timecoin.operator.platform.Registrar;
 import io.timecoin.operator.platform.kubernetes.FundingLease;
 import io.timecoin.operator.platform.kubernetes.FundingLeases;
 import io.timecoin.operator.platform.kubernetes.Names;
-import io.timecoin.operator.rollout.network.Enrolment;
-import io.timecoin.operator.rollout.network.Obstacle;
+import io.timecoin.operator.rollout.network.RegistrationBlocker;
+import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.wallet.OwnedKey;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,7 +41,7 @@ public final class Registrations {
     private final ClusterView cluster;
     private final KubernetesClient client;
     private final Applier applier;
-    private final VersionCache<Attempt> attempts;
+    private final VersionCache<RegistrationAttempt> attempts;
     private final FundingLeases leases;
 
     /** Takes {@code attempts}, a cache of the last attempt per key Secret; losing it only causes an earlier retry. */
@@ -51,7 +51,7 @@ public final class Registrations {
             ClusterView cluster,
             KubernetesClient client,
             Applier applier,
-            VersionCache<Attempt> attempts,
+            VersionCache<RegistrationAttempt> attempts,
             FundingLeases leases) {
         this.network = network;
         this.identity = identity;
@@ -65,22 +65,23 @@ public final class Registrations {
     /** A registration or deregistration. */
     @FunctionalInterface
     private interface Step {
-        Optional<Obstacle> take(Registrar registrar, MasternodeKey key) throws InterruptedException;
+        Optional<RegistrationBlocker> run(Registrar registrar, MasternodeKey key)
+                throws InterruptedException;
     }
 
     /** Returns the masternodes' node IDs, what blocks each from joining or leaving, and whether admission is open. */
-    public Enrolment enrolment() {
+    public RegistrationState enrolment() {
         Map<String, String> nodeIds = new LinkedHashMap<>();
-        Map<String, Obstacle> known = new LinkedHashMap<>();
+        Map<String, RegistrationBlocker> known = new LinkedHashMap<>();
         for (MasternodeIdentity masternode : identity.all()) {
             String name = masternode.name();
             nodeIds.put(name, NodeId.of(masternode.key()).toHex());
             keySecret(name)
                     .flatMap(attempts::find)
-                    .flatMap(Attempt::obstacle)
+                    .flatMap(RegistrationAttempt::obstacle)
                     .ifPresent(obstacle -> known.put(name, obstacle));
         }
-        return new Enrolment(
+        return new RegistrationState(
                 nodeIds,
                 known,
                 network.getSpec().chain().join() != null
@@ -91,50 +92,52 @@ public final class Registrations {
 
     /** Advances the registration of a masternode that is in the spec. */
     public void register(String masternode, Optional<NodeAccess> node, InstantSource clock) {
-        Masternodes.Wanted wanted =
+        Masternodes.Desired wanted =
                 Masternodes.of(network.getSpec()).stream()
                         .filter(one -> one.name().equals(masternode))
                         .findFirst()
                         .orElseThrow();
-        take(masternode, node, clock, (registrar, key) -> registrar.register(wanted, key));
+        attempt(masternode, node, clock, (registrar, key) -> registrar.register(wanted, key));
     }
 
     /** Advances the deregistration of a masternode. */
     public void deregister(String masternode, Optional<NodeAccess> node, InstantSource clock) {
-        take(masternode, node, clock, (registrar, key) -> registrar.deregister(masternode, key));
+        attempt(masternode, node, clock, (registrar, key) -> registrar.deregister(masternode, key));
     }
 
-    private void take(
+    private void attempt(
             String masternode, Optional<NodeAccess> node, InstantSource clock, Step step) {
         Secret secret = keySecret(masternode).orElseThrow();
         Instant now = clock.instant();
-        if (attempts.find(secret).filter(last -> last.awaitsCoins(now)).isPresent()) {
+        if (attempts.find(secret).filter(last -> last.isAwaitingFunds(now)).isPresent()) {
             return;
         }
-        Optional<Obstacle> obstacle =
+        Optional<RegistrationBlocker> obstacle =
                 node.isPresent()
-                        ? take(KeySecret.key(secret), node.get(), clock, step)
-                        : Optional.of(new Obstacle(false, "a masternode that is ready"));
-        attempts.keep(secret, new Attempt(obstacle, now));
+                        ? attempt(KeySecret.key(secret), node.get(), clock, step)
+                        : Optional.of(new RegistrationBlocker(false, "a masternode that is ready"));
+        attempts.put(secret, new RegistrationAttempt(obstacle, now));
     }
 
-    private Optional<Obstacle> take(
+    private Optional<RegistrationBlocker> attempt(
             MasternodeKey key, NodeAccess node, InstantSource clock, Step step) {
         if (identity.genesis().isEmpty()) {
-            return Optional.of(new Obstacle(false, "the genesis of the joined chain"));
+            return Optional.of(new RegistrationBlocker(false, "the genesis of the joined chain"));
         }
         Optional<MasternodeKey> funding = new FundingKey(network, cluster, applier).find();
         if (funding.isEmpty()) {
             return Optional.of(
-                    new Obstacle(
+                    new RegistrationBlocker(
                             true,
                             "Secret %s with an entry %s, the key that owns the coins"
                                     .formatted(FundingSecret.name(network), Names.KEY_ENTRY)));
         }
         Optional<FundingLease> lease =
-                leases.take(client, network, "time-operator-" + UUID.randomUUID());
+                leases.tryAcquire(client, network, "time-operator-" + UUID.randomUUID());
         if (lease.isEmpty()) {
-            return Optional.of(new Obstacle(false, "another process that is spending the network's coins"));
+            return Optional.of(
+                    new RegistrationBlocker(
+                            false, "another process that is spending the network's coins"));
         }
         try (FundingLease _ = lease.get();
                 RpcClient rpc = new RpcClient(node)) {
@@ -143,9 +146,9 @@ public final class Registrations {
                             identity.genesis().orElseThrow(),
                             rpc,
                             OwnedKey.of(funding.get().seed()),
-                            new KeptRegistrations(client, network, applier),
+                            new SecretRegistrationStore(client, network, applier),
                             clock);
-            return step.take(registrar, key);
+            return step.run(registrar, key);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while calling a node", e);

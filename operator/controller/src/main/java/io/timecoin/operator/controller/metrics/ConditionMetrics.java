@@ -18,7 +18,7 @@ final class ConditionMetrics {
     }
 
     /** Replaces a network's series with one per condition. */
-    void show(Tags network, List<Condition> conditions) {
+    void export(Tags network, List<Condition> conditions) {
         gauges.computeIfAbsent(
                         network,
                         tags ->
@@ -32,8 +32,8 @@ final class ConditionMetrics {
     }
 
     /** Removes the series of a deleted network. */
-    void forget(Tags network) {
-        show(network, List.of());
+    void remove(Tags network) {
+        export(network, List.of());
         gauges.remove(network);
     }
 

@@ -16,8 +16,8 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.gates.GateReport;
 import io.timecoin.operator.rollout.gates.Verdict;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.Hibernation;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Hibernation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ import java.util.function.ToIntFunction;
  */
 public final class OperatorMetrics {
     /** Name of the reconcile timer; its label is the outcome. */
-    public static final String PASSES = "time.operator.passes";
+    public static final String RECONCILE_TIMER = "time.operator.passes";
 
     private static final String LAST_BACKUP = "time.operator.backup.last.success.timestamp.seconds";
 
@@ -49,9 +49,9 @@ public final class OperatorMetrics {
     }
 
     /** Records the duration and outcome of a reconcile. */
-    void passed(Timer.Sample pass, boolean succeeded) {
+    void recordReconcile(Timer.Sample pass, boolean succeeded) {
         pass.stop(
-                Timer.builder(PASSES)
+                Timer.builder(RECONCILE_TIMER)
                         .description("Duration of reconciles, by outcome")
                         .tag("outcome", succeeded ? "success" : "failure")
                         .register(registry));
@@ -77,16 +77,16 @@ public final class OperatorMetrics {
     }
 
     /** Exports the latest status of a network, whether or not it can be stored. */
-    public void show(TimeNetwork network, TimeNetworkStatus status) {
+    public void export(TimeNetwork network, TimeNetworkStatus status) {
         Tags tags = tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
-        conditions.show(tags, status.conditions());
+        conditions.export(tags, status.conditions());
         if (shown.put(tags, status) == null) {
-            show(tags);
+            export(tags);
         }
     }
 
     /** Exports when the newest backup of a network was completed; without one the metric is absent. */
-    public void showLastBackup(TimeNetwork network, Optional<Instant> completed) {
+    public void exportLastBackup(TimeNetwork network, Optional<Instant> completed) {
         Tags tags = tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
         if (completed.isPresent()) {
             lastBackups.put(tags, completed.get());
@@ -102,10 +102,10 @@ public final class OperatorMetrics {
     }
 
     /** Removes all series of a deleted network. */
-    public void forget(String namespace, String name) {
+    public void remove(String namespace, String name) {
         Tags tags = tags(namespace, name);
         shown.remove(tags);
-        conditions.forget(tags);
+        conditions.remove(tags);
         lastBackups.remove(tags);
         List<Meter> ofNetwork =
                 registry.getMeters().stream()
@@ -121,7 +121,7 @@ public final class OperatorMetrics {
                         count(
                                 "time.operator.gate.results",
                                 "Gate evaluations, by gate and result",
-                                tags.and("gate", gate.text(), "result", word(verdict))));
+                                tags.and("gate", gate.text(), "result", labelValue(verdict))));
     }
 
     private void countEnd(TimeNetworkStatus previous, Decision decision, Tags tags) {
@@ -149,7 +149,7 @@ public final class OperatorMetrics {
         }
     }
 
-    private void show(Tags tags) {
+    private void export(Tags tags) {
         Map<String, ToIntFunction<MasternodeCounts>> states = new LinkedHashMap<>();
         states.put("ready", MasternodeCounts::ready);
         states.put("live", MasternodeCounts::live);
@@ -189,7 +189,7 @@ public final class OperatorMetrics {
     /** Excludes hibernated masternodes, so that alerts do not report them as missing. */
     private int desired(Tags tags) {
         return Optional.ofNullable(shown.get(tags))
-                .filter(status -> !Hibernation.isAsleep(status))
+                .filter(status -> !Hibernation.isHibernated(status))
                 .map(status ->
                         masternodes(tags, MasternodeCounts::desired) - status.hibernated().size())
                 .orElse(0);
@@ -237,12 +237,12 @@ public final class OperatorMetrics {
         return Tags.of("namespace", namespace, "network", name);
     }
 
-    private static String word(Verdict verdict) {
+    private static String labelValue(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Pass() -> "pass";
             case Verdict.Fail _ -> "fail";
             case Verdict.Unknown _ -> "unknown";
-            case Verdict.HeldUp _ -> "held";
+            case Verdict.Blocked _ -> "held";
         };
     }
 }

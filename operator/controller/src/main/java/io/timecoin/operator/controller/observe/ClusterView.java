@@ -47,7 +47,9 @@ public final class ClusterView {
         for (Class<? extends HasMetadata> kind : KINDS) {
             Map<String, HasMetadata> byName = new LinkedHashMap<>();
             informer(kind, context)
-                    .list(network.getMetadata().getNamespace(), object -> isOf(object, network))
+                    .list(
+                            network.getMetadata().getNamespace(),
+                            object -> belongsTo(object, network))
                     .sorted(Comparator.comparing(object -> object.getMetadata().getName()))
                     .forEach(object -> byName.put(object.getMetadata().getName(), object));
             objects.put(kind, byName);
@@ -60,7 +62,7 @@ public final class ClusterView {
                 context.eventSourceRetriever().getEventSourceFor(kind);
     }
 
-    private static boolean isOf(HasMetadata object, TimeNetwork network) {
+    private static boolean belongsTo(HasMetadata object, TimeNetwork network) {
         return Labels.find(object, Labels.NETWORK)
                 .filter(network.getMetadata().getName()::equals)
                 .isPresent();

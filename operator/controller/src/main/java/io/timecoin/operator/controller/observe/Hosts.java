@@ -21,13 +21,13 @@ public final class Hosts {
     static final String ZONE = "topology.kubernetes.io/zone";
 
     /** Cache lifetime: a host may be replaced by another machine of the same name. */
-    private static final Duration LIFETIME = Duration.ofMinutes(10);
+    private static final Duration CACHE_TTL = Duration.ofMinutes(10);
 
     private final KubernetesClient client;
     private final Clock clock;
-    private final Map<String, Known> known = new ConcurrentHashMap<>();
+    private final Map<String, CachedHost> known = new ConcurrentHashMap<>();
 
-    private record Known(Optional<Node> host, Instant at) {}
+    private record CachedHost(Optional<Node> host, Instant at) {}
 
     public Hosts(KubernetesClient client, Clock clock) {
         this.client = client;
@@ -50,8 +50,8 @@ public final class Hosts {
 
     private Optional<Node> find(String host) {
         Instant now = clock.instant();
-        known.values().removeIf(one -> one.at().plus(LIFETIME).isBefore(now));
-        return known.computeIfAbsent(host, name -> new Known(read(name), now)).host();
+        known.values().removeIf(one -> one.at().plus(CACHE_TTL).isBefore(now));
+        return known.computeIfAbsent(host, name -> new CachedHost(read(name), now)).host();
     }
 
     private Optional<Node> read(String host) {

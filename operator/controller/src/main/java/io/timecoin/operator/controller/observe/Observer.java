@@ -13,10 +13,10 @@ import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.ContainerState;
-import io.timecoin.operator.rollout.network.Enrolment;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Observed;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.network.RegistrationState;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class Observer implements AutoCloseable {
     private final NodeClient nodes;
     private final NodeAddresses addresses;
     private final Hosts hosts;
-    private final PodRefusals refusals;
+    private final PodCreationFailures refusals;
     private final Clock clock;
     private final ExecutorService polls = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -40,7 +40,7 @@ public final class Observer implements AutoCloseable {
             NodeClient nodes,
             NodeAddresses addresses,
             Hosts hosts,
-            PodRefusals refusals,
+            PodCreationFailures refusals,
             Clock clock) {
         this.nodes = nodes;
         this.hosts = hosts;
@@ -52,13 +52,13 @@ public final class Observer implements AutoCloseable {
     /**
      * Observes all masternodes; takes no longer than the timeout of one unresponsive node.
      *
-     * @param enrolment the state of registrations and deregistrations
+     * @param registration the state of registrations and deregistrations
      * @param alike by masternode name, the revisions that are equivalent to its own
      */
-    public Observed observe(
+    public Observation observe(
             TimeNetwork network,
             List<MasternodeIdentity> masternodes,
-            Enrolment enrolment,
+            RegistrationState registration,
             Map<String, Set<String>> alike,
             ClusterView cluster) {
         List<CompletableFuture<Masternode>> looks =
@@ -66,7 +66,7 @@ public final class Observer implements AutoCloseable {
                         .map(masternode ->
                                 CompletableFuture.supplyAsync(
                                         () ->
-                                                look(
+                                                observeMasternode(
                                                         network,
                                                         masternode,
                                                         alike.getOrDefault(
@@ -74,11 +74,13 @@ public final class Observer implements AutoCloseable {
                                                         cluster),
                                         polls))
                         .toList();
-        return new Observed(
-                looks.stream().map(CompletableFuture::join).toList(), enrolment, clock.instant());
+        return new Observation(
+                looks.stream().map(CompletableFuture::join).toList(),
+                registration,
+                clock.instant());
     }
 
-    private Masternode look(
+    private Masternode observeMasternode(
             TimeNetwork network,
             MasternodeIdentity masternode,
             Set<String> alike,
@@ -88,38 +90,39 @@ public final class Observer implements AutoCloseable {
                 cluster.find(StatefulSet.class, names.statefulSet(masternode.name()));
         Optional<PersistentVolumeClaim> claim =
                 cluster.find(PersistentVolumeClaim.class, names.claim(masternode.name()));
-        Optional<PodFacts> pod =
-                cluster.find(Pod.class, names.pod(masternode.name())).map(PodFacts::new);
+        Optional<PodStatusView> pod =
+                cluster.find(Pod.class, names.pod(masternode.name())).map(PodStatusView::new);
         return new Masternode(
                 masternode.name(),
                 masternode.pool(),
                 masternode.tier(),
                 set.flatMap(known -> Labels.find(known, Labels.REVISION)),
-                pod.map(PodFacts::instance),
-                pod.map(PodFacts::state).orElseGet(() -> absent(set)),
-                pod.filter(PodFacts::isReady).isPresent(),
+                pod.map(PodStatusView::instance),
+                pod.map(PodStatusView::state).orElseGet(() -> stateWithoutPod(set)),
+                pod.filter(PodStatusView::isReady).isPresent(),
                 pod.flatMap(this::zone),
-                pod.filter(PodFacts::isRunning)
-                        .map(running -> ask(network, running.pod()))
+                pod.filter(PodStatusView::isRunning)
+                        .map(running -> pollHealth(network, running.pod()))
                         .orElseGet(Health.NotRunning::new),
                 alike,
-                pod.map(PodFacts::pod)
-                        .filter(known -> RestartWish.isStanding(known, set, claim, clock.instant()))
+                pod.map(PodStatusView::pod)
+                        .filter(known ->
+                                RestartRequest.isPending(known, set, claim, clock.instant()))
                         .isPresent());
     }
 
-    private ContainerState absent(Optional<StatefulSet> set) {
+    private ContainerState stateWithoutPod(Optional<StatefulSet> set) {
         return set.filter(known -> known.getSpec().getReplicas() > 0)
                 .flatMap(refusals::of)
                 .<ContainerState>map(ContainerState.Refused::new)
                 .orElseGet(() -> new ContainerState.Stopped("there is no Pod"));
     }
 
-    private Optional<String> zone(PodFacts pod) {
+    private Optional<String> zone(PodStatusView pod) {
         return pod.zone().or(() -> pod.host().flatMap(hosts::zone));
     }
 
-    private Health ask(TimeNetwork network, Pod pod) {
+    private Health pollHealth(TimeNetwork network, Pod pod) {
         Optional<URI> rpc = rpc(network, pod);
         return rpc.isPresent()
                 ? nodes.health(rpc.get(), pod.getMetadata().getUid())
@@ -129,7 +132,7 @@ public final class Observer implements AutoCloseable {
     /** Returns access to the first ready node in Pod name order, which faucets and load generators also try first. */
     public Optional<NodeAccess> firstReady(TimeNetwork network, ClusterView cluster) {
         return cluster.all(Pod.class).stream()
-                .filter(pod -> new PodFacts(pod).isReady())
+                .filter(pod -> new PodStatusView(pod).isReady())
                 .flatMap(pod -> access(network, pod, cluster).stream())
                 .findFirst();
     }
@@ -141,7 +144,7 @@ public final class Observer implements AutoCloseable {
     /** Returns access to all running nodes, ready or not. */
     public List<NodeAccess> running(TimeNetwork network, ClusterView cluster) {
         return cluster.all(Pod.class).stream()
-                .filter(pod -> new PodFacts(pod).isRunning())
+                .filter(pod -> new PodStatusView(pod).isRunning())
                 .flatMap(pod -> access(network, pod, cluster).stream())
                 .toList();
     }

@@ -7,7 +7,7 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +37,7 @@ public record Placement(List<Optional<Site>> sites) {
                         .filter(masternode -> !isStandby(chain, masternode.name()))
                         .map(masternode ->
                                 cluster.find(Pod.class, names.pod(masternode.name()))
-                                        .map(PodFacts::new)
+                                        .map(PodStatusView::new)
                                         .flatMap(pod ->
                                                 pod.host()
                                                         .map(host ->
@@ -57,27 +57,27 @@ public record Placement(List<Optional<Site>> sites) {
     }
 
     /** Returns the condition; empty while no masternode should run. */
-    public Optional<Finding> judge(Quorum quorum) {
+    public Optional<ConditionResult> evaluate(Quorum quorum) {
         if (sites.isEmpty()) {
             return Optional.empty();
         }
         List<Site> placed = sites.stream().flatMap(Optional::stream).toList();
-        return crowded("Host", placed.stream().map(Site::host), quorum)
+        return checkConcentration("Host", placed.stream().map(Site::host), quorum)
                 .or(() ->
-                        crowded(
+                        checkConcentration(
                                 "Zone",
                                 placed.stream().flatMap(site -> site.zone().stream()),
                                 quorum))
                 .or(() ->
                         Optional.of(
                                 placed.size() < sites.size()
-                                        ? new Finding(
+                                        ? new ConditionResult(
                                                 CONDITION,
                                                 "Unknown",
                                                 "PodsUnscheduled",
                                                 "%d of %d Pods are scheduled"
                                                         .formatted(placed.size(), sites.size()))
-                                        : new Finding(
+                                        : new ConditionResult(
                                                 CONDITION,
                                                 true,
                                                 "AsExpected",
@@ -90,7 +90,8 @@ public record Placement(List<Optional<Site>> sites) {
                                                                 : "host"))));
     }
 
-    private static Optional<Finding> crowded(String kind, Stream<String> domains, Quorum quorum) {
+    private static Optional<ConditionResult> checkConcentration(
+            String kind, Stream<String> domains, Quorum quorum) {
         return domains
                 .collect(
                         Collectors.groupingBy(
@@ -98,9 +99,9 @@ public record Placement(List<Optional<Site>> sites) {
                 .entrySet()
                 .stream()
                 .max(Map.Entry.comparingByValue())
-                .filter(fullest -> fullest.getValue() > quorum.spare())
+                .filter(fullest -> fullest.getValue() > quorum.faultTolerance())
                 .map(fullest ->
-                        new Finding(
+                        new ConditionResult(
                                 CONDITION,
                                 false,
                                 kind + "HoldsTooMany",
@@ -110,6 +111,6 @@ public record Placement(List<Optional<Site>> sites) {
                                                 fullest.getKey(),
                                                 fullest.getValue(),
                                                 quorum.members(),
-                                                quorum.spare())));
+                                                quorum.faultTolerance())));
     }
 }

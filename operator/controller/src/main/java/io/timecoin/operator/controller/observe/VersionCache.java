@@ -19,9 +19,10 @@ public final class VersionCache<T> {
     private static final float LOAD_FACTOR = 0.75f;
 
     /** Least recently used first. */
-    private final SequencedMap<String, Kept<T>> byUid = new LinkedHashMap<>(16, LOAD_FACTOR, true);
+    private final SequencedMap<String, CacheEntry<T>> byUid =
+            new LinkedHashMap<>(16, LOAD_FACTOR, true);
 
-    private record Kept<T>(String version, T value) {}
+    private record CacheEntry<T>(String version, T value) {}
 
     /** Returns the value cached for this object at its resource version. */
     public Optional<T> find(HasMetadata live) {
@@ -33,18 +34,18 @@ public final class VersionCache<T> {
     public synchronized Optional<T> find(String uid, String version) {
         return Optional.ofNullable(byUid.get(uid))
                 .filter(kept -> kept.version().equals(version))
-                .map(Kept::value);
+                .map(CacheEntry::value);
     }
 
     /** Replaces the value for this object; beyond the limit, evicts the least recently used entry. */
-    public void keep(HasMetadata live, T value) {
+    public void put(HasMetadata live, T value) {
         ObjectMeta metadata = live.getMetadata();
-        keep(metadata.getUid(), metadata.getResourceVersion(), value);
+        put(metadata.getUid(), metadata.getResourceVersion(), value);
     }
 
     /** Replaces the value for this UID, valid for this version. */
-    public synchronized void keep(String uid, String version, T value) {
-        byUid.put(uid, new Kept<>(version, value));
+    public synchronized void put(String uid, String version, T value) {
+        byUid.put(uid, new CacheEntry<>(version, value));
         if (byUid.size() > LIMIT) {
             byUid.pollFirstEntry();
         }

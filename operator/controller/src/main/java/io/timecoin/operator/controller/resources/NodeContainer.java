@@ -73,7 +73,8 @@ public final class NodeContainer {
                 .withProtocol("TCP")
                 .endPort()
                 .withResources(resources(pool))
-                .withSecurityContext(withoutRights().withReadOnlyRootFilesystem(true).build())
+                .withSecurityContext(
+                        restrictedSecurityContext().withReadOnlyRootFilesystem(true).build())
                 .withStartupProbe(probe("/health/live", STARTUP_PERIOD_SECONDS, STARTUP_FAILURES))
                 .withLivenessProbe(
                         probe("/health/live", LIVENESS_PERIOD_SECONDS, LIVENESS_FAILURES))
@@ -111,7 +112,7 @@ public final class NodeContainer {
     }
 
     /** Returns the container security context that the restricted Pod Security Standard requires. */
-    public static SecurityContextBuilder withoutRights() {
+    public static SecurityContextBuilder restrictedSecurityContext() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
                 .withNewCapabilities()

@@ -7,8 +7,8 @@ import io.timecoin.crds.v1alpha1.spec.EnvSetting;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.rollout.status.Finding;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class NodeEnvironment {
     private NodeEnvironment() {}
 
     /** Returns a condition if the spec sets reserved variables: each masternode needs its own name and address. */
-    public static Optional<Finding> ignored(TimeNetwork network) {
+    public static Optional<ConditionResult> ignored(TimeNetwork network) {
         List<String> ignored =
                 network.getSpec().masternodes().stream()
                         .flatMap(pool -> ignored(pool).map(name -> name + " of " + pool.name()))
@@ -37,11 +37,11 @@ public final class NodeEnvironment {
         return ignored.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new Finding(
+                        new ConditionResult(
                                 "VariablesApplied",
                                 false,
                                 IGNORED,
-                                Words.few(ignored)
+                                MessageText.abbreviate(ignored)
                                         + ": the operator sets it for each masternode; remove it from env"));
     }
 

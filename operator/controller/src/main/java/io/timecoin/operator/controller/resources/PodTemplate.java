@@ -70,7 +70,8 @@ final class PodTemplate {
                 .withPriorityClassName(pool.priorityClassName())
                 .withNodeSelector(pool.nodeSelector())
                 .withTolerations(pool.tolerations())
-                .withAffinity(HostSpread.addTo(pool.affinity(), network.getMetadata().getName()))
+                .withAffinity(
+                        HostAntiAffinity.addTo(pool.affinity(), network.getMetadata().getName()))
                 .withTopologySpreadConstraints(spread(network, pool))
                 .withInitContainers(
                         pool.initContainers().stream().map(PodTemplate::restricted).toList())
@@ -91,21 +92,21 @@ final class PodTemplate {
     }
 
     /** Whether they differ at most in what newer operators add, which is no reason to restart a Pod. */
-    static boolean runAlike(PodTemplateSpec one, PodTemplateSpec other, String network) {
-        return one.equals(other) || essentials(one, network).equals(essentials(other, network));
+    static boolean areEquivalent(PodTemplateSpec one, PodTemplateSpec other, String network) {
+        return one.equals(other) || normalized(one, network).equals(normalized(other, network));
     }
 
-    private static PodTemplateSpec essentials(PodTemplateSpec template, String network) {
+    private static PodTemplateSpec normalized(PodTemplateSpec template, String network) {
         return new PodTemplateSpecBuilder(RpcVolumes.withoutClientTokens(template))
                 .editSpec()
                 .withTerminationGracePeriodSeconds(null)
-                .withAffinity(HostSpread.addTo(template.getSpec().getAffinity(), network))
+                .withAffinity(HostAntiAffinity.addTo(template.getSpec().getAffinity(), network))
                 .endSpec()
                 .build();
     }
 
     /** Removes the default user and group, for platforms such as OpenShift that assign them per namespace. */
-    static PodTemplateSpec withUserOfPlatform(PodTemplateSpec template) {
+    static PodTemplateSpec withPlatformAssignedUser(PodTemplateSpec template) {
         return securityContext().equals(template.getSpec().getSecurityContext())
                 ? new PodTemplateSpecBuilder(template)
                         .editSpec()
@@ -123,7 +124,7 @@ final class PodTemplate {
     private static Container restricted(Container container) {
         return container.getSecurityContext() == null
                 ? new ContainerBuilder(container)
-                        .withSecurityContext(NodeContainer.withoutRights().build())
+                        .withSecurityContext(NodeContainer.restrictedSecurityContext().build())
                         .build()
                 : container;
     }

@@ -43,9 +43,9 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
     }
 
     /** Adapts the revision to a platform that assigns user IDs per namespace and rejects others. */
-    public RevisionContent withUsersOfPlatform() {
+    public RevisionContent withPlatformAssignedUsers() {
         SortedMap<String, PodTemplateSpec> adapted = new TreeMap<>(pools);
-        adapted.replaceAll((_, template) -> PodTemplate.withUserOfPlatform(template));
+        adapted.replaceAll((_, template) -> PodTemplate.withPlatformAssignedUser(template));
         return new RevisionContent(id, image, adapted);
     }
 
@@ -75,10 +75,10 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
     }
 
     /** Whether a pool's Pods are equivalent in both revisions, so that switching needs no restart. */
-    public boolean isAlike(RevisionContent other, String pool, String network) {
+    public boolean isEquivalent(RevisionContent other, String pool, String network) {
         PodTemplateSpec own = pools.get(pool);
         PodTemplateSpec others = other.pools().get(pool);
-        return own != null && others != null && PodTemplate.runAlike(own, others, network);
+        return own != null && others != null && PodTemplate.areEquivalent(own, others, network);
     }
 
     /** Copies the template of a pool that was removed from the spec but still has masternodes, with the new image. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Builds the Services of a network. */
 public final class Services {
     /** The {@code externalTrafficPolicy} that preserves the client's source IP. */
-    private static final String KEEPS_ADDRESS = "Local";
+    private static final String PRESERVE_SOURCE_IP = "Local";
 
     private Services() {}
 
@@ -40,7 +40,7 @@ public final class Services {
     /** Builds the Service for JSON-RPC, status and metrics, which routes to synced nodes. */
     public static Service rpc(TimeNetwork network) {
         Names names = new Names(network.getMetadata().getName());
-        return offered(
+        return exposed(
                 network,
                 names.rpcService(),
                 network.getSpec().rpc().service(),
@@ -58,7 +58,7 @@ public final class Services {
         Names names = new Names(network.getMetadata().getName());
         ServicePort port = port(Names.RPC_PORT, ports(network).rpc());
         port.setName("rpc-only");
-        Service service = offered(network, names.rpcOnlyService(), ServiceSpec.DEFAULT, port);
+        Service service = exposed(network, names.rpcOnlyService(), ServiceSpec.DEFAULT, port);
         service.getSpec().getSelector().put(Labels.TIER, Labels.text(Tier.NONE));
         return Optional.of(service);
     }
@@ -72,7 +72,9 @@ public final class Services {
         Names names = new Names(network.getMetadata().getName());
         ServiceSpec wanted = network.getSpec().p2p().service();
         if (wanted.perMasternode()) {
-            return masternodes.stream().map(one -> ofOne(network, names, one.name())).toList();
+            return masternodes.stream()
+                    .map(one -> forMasternode(network, names, one.name()))
+                    .toList();
         }
         return wanted.type() == ServiceType.CLUSTER_IP
                 ? List.of()
@@ -88,7 +90,7 @@ public final class Services {
         return service.getMetadata().getName().equals(name);
     }
 
-    private static Service ofOne(TimeNetwork network, Names names, String masternode) {
+    private static Service forMasternode(TimeNetwork network, Names names, String masternode) {
         return forPeers(network, names.ownPeerService(masternode))
                 .edit()
                 .editMetadata()
@@ -102,17 +104,17 @@ public final class Services {
 
     private static Service forPeers(TimeNetwork network, String name) {
         ServiceSpec wanted = network.getSpec().p2p().service();
-        Service service = offered(network, name, wanted, port(Ports.P2P, ports(network).p2p()));
+        Service service = exposed(network, name, wanted, port(Ports.P2P, ports(network).p2p()));
         service.getSpec().setPublishNotReadyAddresses(true);
         if (wanted.type() == ServiceType.LOAD_BALANCER
                 || (wanted.type() == ServiceType.NODE_PORT && wanted.perMasternode())) {
             // Peers are banned by IP, so behind SNAT, banning one peer would ban all.
-            service.getSpec().setExternalTrafficPolicy(KEEPS_ADDRESS);
+            service.getSpec().setExternalTrafficPolicy(PRESERVE_SOURCE_IP);
         }
         return service;
     }
 
-    private static Service offered(
+    private static Service exposed(
             TimeNetwork network, String name, ServiceSpec wanted, ServicePort port) {
         String networkName = network.getMetadata().getName();
         return new ServiceBuilder()
@@ -126,7 +128,7 @@ public final class Services {
                 .withPorts(port)
                 .withLoadBalancerSourceRanges(wanted.loadBalancerSourceRanges())
                 .withExternalTrafficPolicy(
-                        wanted.loadBalancerSourceRanges().isEmpty() ? null : KEEPS_ADDRESS)
+                        wanted.loadBalancerSourceRanges().isEmpty() ? null : PRESERVE_SOURCE_IP)
                 .endSpec()
                 .build();
     }

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 public record VolumeClaim(
         String size, @Nullable String storageClassName, String accessMode, ReclaimPolicy reclaim) {
     /** One Pod at a time may use the volume, wherever it runs. */
-    public static final String ONE_POD = "ReadWriteOncePod";
+    public static final String READ_WRITE_ONCE_POD = "ReadWriteOncePod";
 
     /** One host at a time may use the volume. */
-    public static final String ONE_HOST = "ReadWriteOnce";
+    public static final String READ_WRITE_ONCE = "ReadWriteOnce";
 
     /**
      * Reads the claim template of a live StatefulSet, which is immutable.

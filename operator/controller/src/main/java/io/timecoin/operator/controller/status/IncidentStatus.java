@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Incident;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class IncidentStatus {
     private IncidentStatus() {}
 
     /** Whether a status reports an incident, which shows as the reason of its Ready condition. */
-    public static boolean isIn(TimeNetworkStatus status) {
+    public static boolean hasIncident(TimeNetworkStatus status) {
         return status.conditions().stream()
                 .filter(known -> "Ready".equals(known.getType()))
                 .anyMatch(known ->
@@ -28,7 +28,8 @@ public final class IncidentStatus {
     }
 
     /** Carries the previous status's incident over into the new one. It is cleared only once a reconcile completes. */
-    public static TimeNetworkStatus stillIn(TimeNetworkStatus previous, TimeNetworkStatus decided) {
+    public static TimeNetworkStatus carryOver(
+            TimeNetworkStatus previous, TimeNetworkStatus decided) {
         List<Condition> conditions =
                 decided.conditions().stream()
                         .map(next ->
@@ -63,10 +64,10 @@ public final class IncidentStatus {
         String reason = incident.reason().text();
         List<Condition> conditions = new ArrayList<>();
         conditions.add(
-                new Finding("Ready", false, reason, incident.message())
+                new ConditionResult("Ready", false, reason, incident.message())
                         .condition(previous, generation, now));
         conditions.add(
-                new Finding("Degraded", true, reason, incident.message())
+                new ConditionResult("Degraded", true, reason, incident.message())
                         .condition(previous, generation, now));
         measured.conditions().stream()
                 .filter(known -> !TYPES.contains(known.getType()))

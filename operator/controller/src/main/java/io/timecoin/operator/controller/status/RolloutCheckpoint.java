@@ -57,7 +57,7 @@ public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applie
         }
         Optional<ConfigMap> live = live().or(() -> applier.read(resource(stored)));
         if (live.isPresent()) {
-            applier.refuseForeign(live.get());
+            applier.requireOwned(live.get());
         }
         return live.map(file -> file.getData().get(FILE))
                 .flatMap(this::parse)

@@ -66,12 +66,12 @@ public final class StatusWriter {
     }
 
     /** Whether more than chain progress has changed, or the stored progress is outdated. */
-    public static boolean isWorthStoring(
+    public static boolean needsUpdate(
             TimeNetworkStatus previous, TimeNetworkStatus next, Instant now) {
         if (next.equals(previous)) {
             return false;
         }
-        if (!withoutChain(next).equals(withoutChain(previous)) || !isCalm(next)) {
+        if (!withoutChain(next).equals(withoutChain(previous)) || !isSteady(next)) {
             return true;
         }
         return Optional.ofNullable(previous.chain())
@@ -81,7 +81,7 @@ public final class StatusWriter {
     }
 
     /** Whether the chain has its quorum and no rollout is in progress. */
-    public static boolean isCalm(TimeNetworkStatus status) {
+    public static boolean isSteady(TimeNetworkStatus status) {
         return status.chain() != null
                 && status.chain().quorumLostSince() == null
                 && (status.rollout() == null || status.rollout().completedAt() != null);

@@ -23,8 +23,8 @@ import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
-import io.timecoin.operator.rollout.status.Finding;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,16 +91,16 @@ public final class Retention {
     }
 
     /** The condition, if the API server refused a change. Masternodes run without it, so this blocks nothing. */
-    public Optional<Finding> refusal() {
+    public Optional<ConditionResult> refusal() {
         return refused.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new Finding(
-                                VolumeGrowth.TYPE,
+                        new ConditionResult(
+                                VolumeExpansion.TYPE,
                                 false,
                                 REFUSED,
                                 "storage.reclaim is not in effect: %s; allow the change, or wake the masternodes, before you delete the network"
-                                        .formatted(Words.few(refused))));
+                                        .formatted(MessageText.abbreviate(refused))));
     }
 
     private List<HasMetadata> identity() {
@@ -187,7 +187,7 @@ public final class Retention {
                             client.getKubernetesSerialization().asJson(patch));
             return true;
         } catch (KubernetesClientException e) {
-            if (Applier.isRefusal(e)) {
+            if (Applier.isRejection(e)) {
                 refused.add(
                         "%s was refused (%s)"
                                 .formatted(

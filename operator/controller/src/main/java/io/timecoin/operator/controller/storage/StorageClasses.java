@@ -50,13 +50,13 @@ public final class StorageClasses {
         return accessModes.computeIfAbsent(
                 name == null ? "" : name,
                 _ ->
-                        find(name).filter(this::supportsOnePod).isPresent()
-                                ? VolumeClaim.ONE_POD
-                                : VolumeClaim.ONE_HOST);
+                        find(name).filter(this::supportsReadWriteOncePod).isPresent()
+                                ? VolumeClaim.READ_WRITE_ONCE_POD
+                                : VolumeClaim.READ_WRITE_ONCE);
     }
 
     /** Whether the class is known not to allow volume expansion. */
-    boolean refusesGrowth(@Nullable String name) {
+    boolean forbidsExpansion(@Nullable String name) {
         return find(name)
                 .filter(found -> !Boolean.TRUE.equals(found.getAllowVolumeExpansion()))
                 .isPresent();
@@ -81,7 +81,7 @@ public final class StorageClasses {
         return client.storage().v1().storageClasses().list().getItems();
     }
 
-    private boolean supportsOnePod(StorageClass storageClass) {
+    private boolean supportsReadWriteOncePod(StorageClass storageClass) {
         return unlessForbidden(() ->
                         Optional.ofNullable(
                                 client.storage()

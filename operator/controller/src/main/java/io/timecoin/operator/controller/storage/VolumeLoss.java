@@ -10,8 +10,8 @@ import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-import io.timecoin.operator.rollout.status.Finding;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,15 +36,15 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                 claim(set)
                         .ifPresent(claim -> {
                             String id = mark(claim).orElse(claim.getMetadata().getUid());
-                            applier.mark(claim, Labels.VOLUME, id);
-                            applier.mark(set, Labels.VOLUME, id);
+                            applier.annotateUnconditionally(claim, Labels.VOLUME, id);
+                            applier.annotateUnconditionally(set, Labels.VOLUME, id);
                         });
             }
         }
     }
 
     /** The condition, while a volume is lost. */
-    public Optional<Finding> find() {
+    public Optional<ConditionResult> find() {
         List<String> lost =
                 cluster.all(StatefulSet.class).stream().flatMap(set -> loss(set).stream()).toList();
         if (lost.isEmpty()) {
@@ -56,7 +56,11 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                                 .formatted(Labels.VOLUME)
                         : "a masternode with an empty volume syncs the chain from its peers";
         return Optional.of(
-                new Finding(VolumeGrowth.TYPE, false, LOST, Words.few(lost) + "; " + advice));
+                new ConditionResult(
+                        VolumeExpansion.TYPE,
+                        false,
+                        LOST,
+                        MessageText.abbreviate(lost) + "; " + advice));
     }
 
     private boolean hasLostChain() {

@@ -29,12 +29,12 @@ class DesiredObjectTest {
                     .build();
 
     private static HasMetadata applied(HasMetadata desired) {
-        return new DesiredObject(desired).stamped();
+        return new DesiredObject(desired).withHash();
     }
 
     @Test
     void whatWasAppliedNeedsNoWrite() {
-        assertThat(new DesiredObject(DESIRED).isHeldBy(applied(DESIRED))).isTrue();
+        assertThat(new DesiredObject(DESIRED).matches(applied(DESIRED))).isTrue();
     }
 
     @Test
@@ -48,8 +48,8 @@ class DesiredObjectTest {
                         .endSpec()
                         .build();
 
-        assertThat(new DesiredObject(desired).isHeldBy(applied(desired))).isTrue();
-        assertThat(new DesiredObject(desired).isHeldBy(live)).isFalse();
+        assertThat(new DesiredObject(desired).matches(applied(desired))).isTrue();
+        assertThat(new DesiredObject(desired).matches(live)).isFalse();
     }
 
     @Test
@@ -64,7 +64,7 @@ class DesiredObjectTest {
                         .endSpec()
                         .build();
 
-        assertThat(new DesiredObject(DESIRED).isHeldBy(live)).isTrue();
+        assertThat(new DesiredObject(DESIRED).matches(live)).isTrue();
     }
 
     @Test
@@ -89,7 +89,7 @@ class DesiredObjectTest {
                         .build();
         Collections.reverse(live.getSpec().getTemplate().getSpec().getContainers());
 
-        assertThat(new DesiredObject(requesting("1")).isHeldBy(live)).isTrue();
+        assertThat(new DesiredObject(requesting("1")).matches(live)).isTrue();
     }
 
     @Test
@@ -97,7 +97,7 @@ class DesiredObjectTest {
         StatefulSet live = stampedAs("1", "1");
         live.getSpec().getTemplate().getSpec().getContainers().getFirst().setName("another");
 
-        assertThat(new DesiredObject(requesting("1")).isHeldBy(live)).isFalse();
+        assertThat(new DesiredObject(requesting("1")).matches(live)).isFalse();
     }
 
     @Test
@@ -109,7 +109,7 @@ class DesiredObjectTest {
                         .endSpec()
                         .build();
 
-        assertThat(new DesiredObject(DESIRED).isHeldBy(live)).isFalse();
+        assertThat(new DesiredObject(DESIRED).matches(live)).isFalse();
     }
 
     @Test
@@ -117,14 +117,14 @@ class DesiredObjectTest {
         Service less =
                 new ServiceBuilder(DESIRED).editMetadata().withLabels(null).endMetadata().build();
 
-        assertThat(new DesiredObject(less).isHeldBy(applied(DESIRED))).isFalse();
+        assertThat(new DesiredObject(less).matches(applied(DESIRED))).isFalse();
     }
 
     @Test
     void aQuantityMayBeWrittenInAnotherWay() {
-        assertThat(new DesiredObject(requesting("1000m")).isHeldBy(stampedAs("1000m", "1")))
+        assertThat(new DesiredObject(requesting("1000m")).matches(stampedAs("1000m", "1")))
                 .isTrue();
-        assertThat(new DesiredObject(requesting("1000m")).isHeldBy(stampedAs("1000m", "2")))
+        assertThat(new DesiredObject(requesting("1000m")).matches(stampedAs("1000m", "2")))
                 .isFalse();
     }
 

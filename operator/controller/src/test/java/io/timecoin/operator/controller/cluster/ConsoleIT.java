@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.timecoin.console.network.NetworkChange;
-import io.timecoin.operator.controller.console.WatchedPods;
+import io.timecoin.operator.controller.console.KubernetesConsoleBackend;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.Map;
@@ -65,18 +65,19 @@ class ConsoleIT {
         void itCannotWriteTheSpecAndAsksTheOperatorInstead(ApiServer.Running server)
                 throws Exception {
             try (KubernetesClient account = server.clientOf(cluster.namespace(), NAME)) {
-                WatchedPods console =
-                        new WatchedPods(account, cluster.namespace(), new Names("testnet"));
+                KubernetesConsoleBackend console =
+                        new KubernetesConsoleBackend(
+                                account, cluster.namespace(), new Names("testnet"));
                 PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
 
                 assertThatThrownBy(() ->
-                                account.resource(console.seen())
+                                account.resource(console.resource())
                                         .patch(merge, "{\"spec\":{\"image\":\"other:1\"}}"))
                         .hasMessageContaining("forbidden");
                 assertThatThrownBy(() -> console.change(NetworkChange.ROLL_BACK))
                         .hasMessageContaining("nothing to go back to");
                 console.change(NetworkChange.PAUSE);
-                assertThat(console.seen().getSpec().rollout().paused()).isTrue();
+                assertThat(console.resource().getSpec().rollout().paused()).isTrue();
 
                 var requests = account.configMaps().inNamespace(cluster.namespace()).withName(NAME);
                 Map.of(
@@ -94,14 +95,14 @@ class ConsoleIT {
                                     () -> requests.get().getData().containsKey("outcome"));
                             assertThat(requests.get().getData().get("outcome")).contains(refusal);
                         });
-                assertThat(console.seen().getSpec().rollout().paused()).isTrue();
+                assertThat(console.resource().getSpec().rollout().paused()).isTrue();
 
-                console.change(NetworkChange.GO_ON);
-                String before = console.seen().getSpec().image();
+                console.change(NetworkChange.RESUME);
+                String before = console.resource().getSpec().image();
                 cluster.apply(YAML.replace(before, "time-node:9.0.0"), Behaviour.GOOD);
                 console.change(NetworkChange.ROLL_BACK);
-                assertThat(console.seen().getSpec().image()).isEqualTo(before);
-                assertThat(console.seen().getSpec().rollout().paused()).isFalse();
+                assertThat(console.resource().getSpec().image()).isEqualTo(before);
+                assertThat(console.resource().getSpec().rollout().paused()).isFalse();
                 cluster.awaitEvents("ConsoleRequest");
             }
         }
@@ -110,8 +111,9 @@ class ConsoleIT {
         @Order(3)
         void itPromotesARolloutThatHolds(ApiServer.Running server) throws Exception {
             try (KubernetesClient account = server.clientOf(cluster.namespace(), NAME)) {
-                WatchedPods console =
-                        new WatchedPods(account, cluster.namespace(), new Names("testnet"));
+                KubernetesConsoleBackend console =
+                        new KubernetesConsoleBackend(
+                                account, cluster.namespace(), new Names("testnet"));
                 assertThatThrownBy(() -> console.change(NetworkChange.PROMOTE))
                         .hasMessageContaining("nothing to promote");
                 cluster.apply(

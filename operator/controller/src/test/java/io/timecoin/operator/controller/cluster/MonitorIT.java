@@ -3,7 +3,7 @@ package io.timecoin.operator.controller.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.timecoin.operator.controller.resources.MetricsMonitor;
+import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,8 @@ class MonitorIT {
     private static Optional<GenericKubernetesResource> monitor(TestCluster cluster) {
         return Optional.ofNullable(
                 cluster.client
-                        .genericKubernetesResources(MetricsMonitor.API_VERSION, MetricsMonitor.KIND)
+                        .genericKubernetesResources(
+                                ServiceMonitors.API_VERSION, ServiceMonitors.KIND)
                         .inNamespace(cluster.namespace())
                         .withName("testnet")
                         .get());

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.operator.rollout.pass.Promotions;
+import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import java.io.IOException;
 import java.util.List;

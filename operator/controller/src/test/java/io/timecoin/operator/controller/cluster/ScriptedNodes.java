@@ -224,7 +224,7 @@ final class ScriptedNodes implements AutoCloseable {
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             }
-            case Health.Foreign _ -> exchange.sendResponseHeaders(404, -1);
+            case Health.NotAMasternode _ -> exchange.sendResponseHeaders(404, -1);
             case Health.Unreachable _, Health.NotRunning _ -> {}
         }
         exchange.close();

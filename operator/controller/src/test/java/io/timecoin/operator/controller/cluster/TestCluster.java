@@ -104,7 +104,7 @@ final class TestCluster implements AutoCloseable {
         client.resource(TestObjects.serviceAccount(namespace, "default")).create();
         nodes = scripted;
         TimeNetworkSpec spec = TimeNetworkCodec.parse(yaml).getSpec();
-        for (Masternodes.Wanted wanted : Masternodes.of(spec)) {
+        for (Masternodes.Desired wanted : Masternodes.of(spec)) {
             MasternodePool pool = wanted.pool();
             nodes.add(wanted.name(), pool.name(), pool.tier());
         }
@@ -205,7 +205,7 @@ final class TestCluster implements AutoCloseable {
     void apply(String yaml, Behaviour behaviour) {
         TimeNetwork network = TimeNetworkCodec.parse(yaml);
         nodes.define(Revision.of(network.getSpec()), behaviour);
-        for (Masternodes.Wanted wanted : Masternodes.of(network.getSpec())) {
+        for (Masternodes.Desired wanted : Masternodes.of(network.getSpec())) {
             nodes.prepare(wanted.name(), wanted.pool().name(), wanted.pool().tier());
         }
         network.getMetadata().setNamespace(namespace);

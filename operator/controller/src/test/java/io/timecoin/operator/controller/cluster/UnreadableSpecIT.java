@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.crds.v1alpha1.status.Phase;
-import io.timecoin.operator.controller.console.WatchedPods;
+import io.timecoin.operator.controller.console.KubernetesConsoleBackend;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.time.Duration;
@@ -42,9 +42,9 @@ class UnreadableSpecIT {
             patch(network, add(CONTAINERS, MISTYPED), add("/spec/image", "\"time-node:1.1.0\""));
             JsonNode written = network.require().getSpec();
             awaitProblem(network, "spec.masternodes[0].initContainers[0].command");
-            WatchedPods console =
-                    new WatchedPods(client, cluster.namespace(), new Names("testnet"));
-            assertThat(console.seen().getStatus().phase()).isEqualTo(Phase.DEGRADED);
+            KubernetesConsoleBackend console =
+                    new KubernetesConsoleBackend(client, cluster.namespace(), new Names("testnet"));
+            assertThat(console.resource().getStatus().phase()).isEqualTo(Phase.DEGRADED);
             assertThatThrownBy(() -> console.change(NetworkChange.PAUSE))
                     .isInstanceOf(RefusedException.class)
                     .hasMessageContaining("initContainers");

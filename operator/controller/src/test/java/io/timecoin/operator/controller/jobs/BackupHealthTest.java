@@ -33,7 +33,7 @@ class BackupHealthTest {
     }
 
     private static String reason(CronJob backups, String now) {
-        return BackupHealth.of(backups, false, Instant.parse(now)).finding().reason();
+        return BackupHealth.of(backups, false, Instant.parse(now)).result().reason();
     }
 
     @ParameterizedTest
@@ -68,7 +68,7 @@ class BackupHealthTest {
 
         assertThat(reason(idle, limit.toString())).isEqualTo("AsExpected");
         BackupHealth late = BackupHealth.of(idle, false, limit.plusSeconds(1));
-        assertThat(late.finding().message()).contains("due at " + due);
+        assertThat(late.result().message()).contains("due at " + due);
         assertThat(late.lastSuccess()).contains(Instant.parse(MADE));
     }
 

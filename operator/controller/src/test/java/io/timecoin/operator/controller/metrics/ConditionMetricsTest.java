@@ -18,8 +18,8 @@ class ConditionMetricsTest {
 
     @Test
     void aConditionThatChangesLeavesNoOldSeriesBehind() {
-        metrics.show(NETWORK, List.of(degraded("True", "QuorumLost")));
-        metrics.show(NETWORK, List.of(degraded("False", "AsExpected")));
+        metrics.export(NETWORK, List.of(degraded("True", "QuorumLost")));
+        metrics.export(NETWORK, List.of(degraded("False", "AsExpected")));
 
         assertThat(registry.get("time.operator.condition").gauges())
                 .singleElement()
@@ -36,7 +36,7 @@ class ConditionMetricsTest {
                     assertThat(gauge.value()).isEqualTo(1);
                 });
 
-        metrics.forget(NETWORK);
+        metrics.remove(NETWORK);
         assertThat(registry.getMeters()).isEmpty();
     }
 

@@ -6,7 +6,7 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.SeatsStatus;
 import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.operator.rollout.network.Quorum;
-import io.timecoin.operator.rollout.status.Finding;
+import io.timecoin.operator.rollout.status.ConditionResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,10 +39,10 @@ class PlacementTest {
                                                         Optional.of(text.substring(2)))))
                                 .toList());
 
-        Finding finding = placement.judge(new Quorum(members)).orElseThrow();
+        ConditionResult result = placement.evaluate(new Quorum(members)).orElseThrow();
 
-        assertThat(finding.reason()).isEqualTo(reason);
-        assertThat(finding.message()).contains(message);
+        assertThat(result.reason()).isEqualTo(reason);
+        assertThat(result.message()).contains(message);
     }
 
     @Test

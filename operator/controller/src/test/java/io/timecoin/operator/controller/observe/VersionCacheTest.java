@@ -11,7 +11,7 @@ class VersionCacheTest {
 
     @Test
     void whatWasKeptHoldsForThatVersionOfTheObject() {
-        cache.keep(object("a", 7), "seven");
+        cache.put(object("a", 7), "seven");
 
         assertThat(cache.find(object("a", 7))).contains("seven");
         assertThat(cache.find(object("a", 8))).isEmpty();
@@ -19,18 +19,18 @@ class VersionCacheTest {
 
     @Test
     void anObjectThatWasMadeAgainIsAnother() {
-        cache.keep(object("a", 7), "seven");
+        cache.put(object("a", 7), "seven");
 
         assertThat(cache.find(object("b", 7))).isEmpty();
     }
 
     @Test
     void beyondTheLimitTheOneLongestUnusedGoes() {
-        cache.keep(object("used", 1), "used");
-        cache.keep(object("unused", 1), "unused");
+        cache.put(object("used", 1), "used");
+        cache.put(object("unused", 1), "unused");
         for (int i = 0; i < VersionCache.LIMIT - 1; i++) {
             assertThat(cache.find(object("used", 1))).isPresent();
-            cache.keep(object("another-" + i, 1), "another");
+            cache.put(object("another-" + i, 1), "another");
         }
 
         assertThat(cache.find(object("used", 1))).isPresent();

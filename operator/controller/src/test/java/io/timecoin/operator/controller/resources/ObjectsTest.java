@@ -41,7 +41,7 @@ class ObjectsTest {
             new MasternodeIdentity("gold-0", "gold", Tier.GOLD, PublicKey.fromHex("ab".repeat(32)));
 
     private static final VolumeClaim CLAIM =
-            new VolumeClaim("10Gi", null, VolumeClaim.ONE_HOST, ReclaimPolicy.DELETE);
+            new VolumeClaim("10Gi", null, VolumeClaim.READ_WRITE_ONCE, ReclaimPolicy.DELETE);
 
     @ParameterizedTest
     @ValueSource(
@@ -86,8 +86,8 @@ class ObjectsTest {
                             Optional.empty(),
                             "token");
             case "budget" -> DisruptionBudget.of(network, 2);
-            case "network-policy" -> AccessPolicy.of(network).orElseThrow();
-            case "service-monitor" -> MetricsMonitor.of(network);
+            case "network-policy" -> NetworkPolicies.of(network).orElseThrow();
+            case "service-monitor" -> ServiceMonitors.of(network);
             case "revision" -> revision.resource(network);
             default -> throw new IllegalArgumentException(name);
         };

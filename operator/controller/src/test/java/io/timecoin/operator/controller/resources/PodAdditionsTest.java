@@ -45,8 +45,8 @@ class PodAdditionsTest {
                 .singleElement()
                 .satisfies(name -> assertThat(name.getValueFrom().getFieldRef()).isNotNull());
         assertThat(NodeEnvironment.ignored(network))
-                .hasValueSatisfying(finding ->
-                        assertThat(finding.message())
+                .hasValueSatisfying(result ->
+                        assertThat(result.message())
                                 .isEqualTo(
                                         "TIME_NAME of gold: the operator sets it for each masternode; remove it from env"));
         assertThat(NodeEnvironment.ignored(network("replicas: 3"))).isEmpty();

@@ -11,7 +11,8 @@ class PodUserTest {
     @Test
     void thePlatformsOwnUserIsLeftToThePlatform() {
         PodSecurityContext usual = contextOf(revision("replicas: 3"));
-        PodSecurityContext onOpenShift = contextOf(revision("replicas: 3").withUsersOfPlatform());
+        PodSecurityContext onOpenShift =
+                contextOf(revision("replicas: 3").withPlatformAssignedUsers());
 
         assertThat(usual.getRunAsUser()).isEqualTo(65_532);
         assertThat(onOpenShift.getRunAsUser()).isNull();
@@ -28,7 +29,7 @@ class PodUserTest {
                         "podSecurityContext: {runAsUser: 1000, runAsNonRoot: true, fsGroup: 2000}");
 
         assertThat(contextOf(revision).getRunAsUser()).isEqualTo(1_000);
-        assertThat(contextOf(revision.withUsersOfPlatform())).isEqualTo(contextOf(revision));
+        assertThat(contextOf(revision.withPlatformAssignedUsers())).isEqualTo(contextOf(revision));
         assertThat(contextOf(revision).getFsGroup()).isEqualTo(2_000);
     }
 

@@ -32,9 +32,9 @@ class RevisionContentTest {
                 revision(NETWORK.replace("tier: Free", "tier: Free, labels: {team: chain}"));
 
         assertThat(revision(NETWORK).id()).isEqualTo(earlier.id());
-        assertThat(next.isAlike(earlier, "gold", "testnet")).isTrue();
-        assertThat(next.isAlike(earlier, "free", "testnet")).isFalse();
-        assertThat(next.isAlike(earlier, "silver", "testnet")).isFalse();
+        assertThat(next.isEquivalent(earlier, "gold", "testnet")).isTrue();
+        assertThat(next.isEquivalent(earlier, "free", "testnet")).isFalse();
+        assertThat(next.isEquivalent(earlier, "silver", "testnet")).isFalse();
     }
 
     @Test
@@ -45,7 +45,7 @@ class RevisionContentTest {
         RevisionContent earlier = new RevisionContent(current.id(), current.image(), pools);
 
         assertThat(earlier).isNotEqualTo(current);
-        assertThat(current.isAlike(earlier, "gold", "testnet")).isTrue();
+        assertThat(current.isEquivalent(earlier, "gold", "testnet")).isTrue();
     }
 
     @Test
@@ -54,7 +54,7 @@ class RevisionContentTest {
         earlier.pools().values().forEach(template -> template.getSpec().setAffinity(null));
 
         assertThat(revision(NETWORK)).isNotEqualTo(earlier);
-        assertThat(revision(NETWORK).isAlike(earlier, "gold", "testnet")).isTrue();
+        assertThat(revision(NETWORK).isEquivalent(earlier, "gold", "testnet")).isTrue();
     }
 
     @Test
@@ -63,7 +63,7 @@ class RevisionContentTest {
         RevisionContent secured = revision(NETWORK + "  rpc: {tls: {secretName: rpc-cert}}\n");
 
         assertThat(secured.id()).isNotEqualTo(plain.id());
-        assertThat(secured.isAlike(plain, "gold", "testnet")).isFalse();
+        assertThat(secured.isEquivalent(plain, "gold", "testnet")).isFalse();
         assertThat(secured.configMaps()).isEqualTo(plain.configMaps());
         assertThat(secured.pools().values())
                 .allSatisfy(pod -> {

@@ -31,6 +31,6 @@ class StatusWriterTest {
     }
 
     private boolean isWorthStoring() {
-        return StatusWriter.isWorthStoring(stored, network.status(), network.network.now());
+        return StatusWriter.needsUpdate(stored, network.status(), network.network.now());
     }
 }

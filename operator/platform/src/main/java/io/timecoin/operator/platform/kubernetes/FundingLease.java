@@ -32,14 +32,15 @@ public final class FundingLease implements AutoCloseable {
 
     private synchronized void renew() {
         try {
-            mine().map(record -> record.toBuilder().renewTime(FundingLeases.now()).build())
+            ownRecord()
+                    .map(record -> record.toBuilder().renewTime(FundingLeases.now()).build())
                     .ifPresent(record -> lock.update(client, record));
         } catch (KubernetesClientException _) {
             // The next renewal retries; a Lease lasts for three intervals.
         }
     }
 
-    private Optional<LeaderElectionRecord> mine() {
+    private Optional<LeaderElectionRecord> ownRecord() {
         return Optional.ofNullable(lock.get(client))
                 .filter(record -> lock.identity().equals(record.getHolderIdentity()));
     }
@@ -48,7 +49,8 @@ public final class FundingLease implements AutoCloseable {
     @Override
     public synchronized void close() {
         renewal.interrupt();
-        mine().ifPresent(record ->
-                lock.update(client, record.toBuilder().holderIdentity("").build()));
+        ownRecord()
+                .ifPresent(record ->
+                        lock.update(client, record.toBuilder().holderIdentity("").build()));
     }
 }

@@ -29,11 +29,11 @@ public final class FundingLeases {
     private static final Duration DURATION = Duration.ofSeconds(15);
 
     private final Supplier<Duration> clock;
-    private final Map<String, Seen> foreign = new ConcurrentHashMap<>();
+    private final Map<String, ObservedLease> foreign = new ConcurrentHashMap<>();
 
     /** Another holder's Lease, and when it was first observed with this renewal time. */
-    private record Seen(String holder, ZonedDateTime renewed, Duration since) {
-        boolean isOf(LeaderElectionRecord record) {
+    private record ObservedLease(String holder, ZonedDateTime renewed, Duration since) {
+        boolean matches(LeaderElectionRecord record) {
             return holder.equals(record.getHolderIdentity())
                     && renewed.isEqual(record.getRenewTime());
         }
@@ -53,12 +53,12 @@ public final class FundingLeases {
      *
      * @param holder a human-readable holder identity; it need not be unique within a process
      */
-    public Optional<FundingLease> take(
+    public Optional<FundingLease> tryAcquire(
             KubernetesClient client, TimeNetwork network, String holder) {
-        return take(client, new LeaseLock(metadata(network), holder), network.getMetadata());
+        return tryAcquire(client, new LeaseLock(metadata(network), holder), network.getMetadata());
     }
 
-    Optional<FundingLease> take(KubernetesClient client, Lock lock, ObjectMeta network) {
+    Optional<FundingLease> tryAcquire(KubernetesClient client, Lock lock, ObjectMeta network) {
         Optional<LeaderElectionRecord> known = Optional.ofNullable(lock.get(client));
         if (known.filter(record -> isHeld(record, network.getUid())).isPresent()) {
             return Optional.empty();
@@ -89,13 +89,13 @@ public final class FundingLeases {
             return false;
         }
         Duration now = clock.get();
-        Seen seen =
+        ObservedLease seen =
                 foreign.compute(
                         network,
                         (_, known) ->
-                                known != null && known.isOf(record)
+                                known != null && known.matches(record)
                                         ? known
-                                        : new Seen(holder, record.getRenewTime(), now));
+                                        : new ObservedLease(holder, record.getRenewTime(), now));
         return now.minus(seen.since()).compareTo(record.getLeaseDuration()) < 0;
     }
 

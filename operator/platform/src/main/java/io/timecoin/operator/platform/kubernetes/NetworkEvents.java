@@ -20,7 +20,7 @@ public record NetworkEvents(KubernetesClient client, String namespace, String na
                 .stream()
                 .sorted(
                         Comparator.comparing(Event::getLastTimestamp)
-                                .thenComparingLong(NetworkEvents::writes))
+                                .thenComparingLong(NetworkEvents::resourceVersion))
                 .map(event ->
                         "%s %s: %s"
                                 .formatted(
@@ -31,7 +31,7 @@ public record NetworkEvents(KubernetesClient client, String namespace, String na
     }
 
     /** Timestamps have whole seconds, so the resource version orders the events within one second. */
-    private static long writes(Event event) {
+    private static long resourceVersion(Event event) {
         return Long.parseLong(event.getMetadata().getResourceVersion());
     }
 }

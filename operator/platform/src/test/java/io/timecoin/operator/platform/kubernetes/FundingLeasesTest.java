@@ -62,7 +62,7 @@ class FundingLeasesTest {
     }
 
     private boolean takes(String who) {
-        return leases.take(NOBODY, new StoredLease(who, stored), NETWORK).isPresent();
+        return leases.tryAcquire(NOBODY, new StoredLease(who, stored), NETWORK).isPresent();
     }
 
     private void heldSince(ZonedDateTime renewed) {
@@ -73,7 +73,7 @@ class FundingLeasesTest {
     @Test
     void oneHasItUntilItIsGivenBack() {
         FundingLease first =
-                leases.take(NOBODY, new StoredLease("first", stored), NETWORK).orElseThrow();
+                leases.tryAcquire(NOBODY, new StoredLease("first", stored), NETWORK).orElseThrow();
 
         assertThat(takes("second")).isFalse();
         first.close();

@@ -3,7 +3,7 @@ package io.timecoin.operator.rollout.gates;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.NodeStatus.RecentBlock;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,32 +20,33 @@ final class AgreementGate implements Gate {
      *
      * @param by the masternode's name
      */
-    private record Shown(String by, RecentBlock block) {}
+    private record ReportedBlock(String by, RecentBlock block) {}
 
     @Override
-    public Verdict judge(Trial trial) {
-        Map<Long, List<Shown>> byHeight = new LinkedHashMap<>();
+    public Verdict evaluate(GateContext context) {
+        Map<Long, List<ReportedBlock>> byHeight = new LinkedHashMap<>();
         int answers = 0;
-        for (Masternode masternode : trial.witnesses()) {
-            Optional<NodeStatus> status = trial.network().answer(masternode);
+        for (Masternode masternode : context.witnesses()) {
+            Optional<NodeStatus> status = context.network().statusOf(masternode);
             if (status.isPresent()) {
                 answers++;
                 for (RecentBlock block : status.get().chain().recent()) {
                     byHeight.computeIfAbsent(block.height(), _ -> new ArrayList<>())
-                            .add(new Shown(masternode.name(), block));
+                            .add(new ReportedBlock(masternode.name(), block));
                 }
             }
         }
-        return judge(byHeight, answers);
+        return evaluate(byHeight, answers);
     }
 
-    private static Verdict judge(Map<Long, List<Shown>> byHeight, int answers) {
+    private static Verdict evaluate(Map<Long, List<ReportedBlock>> byHeight, int answers) {
         Optional<Verdict> problem = Optional.empty();
         boolean common = false;
-        for (List<Shown> shown : byHeight.values()) {
+        for (List<ReportedBlock> shown : byHeight.values()) {
             common |= shown.size() == answers;
-            Verdict verdict = Trial.firstProblem(shown, other -> compare(shown.getFirst(), other));
-            if (verdict instanceof Verdict.Fail fail && fail.forGood()) {
+            Verdict verdict =
+                    GateContext.firstProblem(shown, other -> compare(shown.getFirst(), other));
+            if (verdict instanceof Verdict.Fail fail && fail.permanent()) {
                 return verdict;
             }
             if (!(verdict instanceof Verdict.Pass)) {
@@ -56,16 +57,16 @@ final class AgreementGate implements Gate {
                 common ? Verdict.pass() : Verdict.unknown("no height that all masternodes show"));
     }
 
-    private static Verdict compare(Shown first, Shown other) {
+    private static Verdict compare(ReportedBlock first, ReportedBlock other) {
         if (!first.block().hash().equals(other.block().hash())) {
-            return Verdict.failForGood(
+            return Verdict.failPermanently(
                     "fork at height %d: %s has block %s, %s has %s"
                             .formatted(
                                     first.block().height(),
                                     first.by(),
-                                    Words.shortHash(first.block().hash()),
+                                    MessageText.shortHash(first.block().hash()),
                                     other.by(),
-                                    Words.shortHash(other.block().hash())));
+                                    MessageText.shortHash(other.block().hash())));
         }
         if (!first.block().utxo().equals(other.block().utxo())) {
             return Verdict.fail(

@@ -23,13 +23,13 @@ final class Baselines {
         }
     }
 
-    static Handshakes handshakes(Trial trial) {
+    static Handshakes handshakes(GateContext context) {
         long completed = 0;
         long failed = 0;
-        for (Masternode masternode : trial.members()) {
+        for (Masternode masternode : context.members()) {
             NodeStatus.Handshakes counted =
-                    trial.network()
-                            .answer(masternode)
+                    context.network()
+                            .statusOf(masternode)
                             .map(NodeStatus::handshakes)
                             .orElse(NodeStatus.Handshakes.NONE);
             completed += counted.completed();
@@ -39,27 +39,27 @@ final class Baselines {
     }
 
     /** Captures a baseline, from which blocks above {@code height} count. */
-    static GateBaseline take(Trial trial, long height) {
-        Handshakes handshakes = handshakes(trial);
+    static GateBaseline capture(GateContext context, long height) {
+        Handshakes handshakes = handshakes(context);
         return new GateBaseline(
-                trial.now(),
+                context.now(),
                 height,
-                trial.network().missedSlots() + lateSlots(trial),
+                context.network().missedSlots() + lateSlots(context),
                 handshakes.completed(),
                 handshakes.failed());
     }
 
     /** Returns the height of the last block whose slot opened before all checked masternodes had started. */
-    static long heightAtLastStart(Trial trial) {
-        long height = trial.network().height();
-        Duration interval = trial.spec().chain().blockInterval().duration();
+    static long heightAtLastStart(GateContext context) {
+        long height = context.network().height();
+        Duration interval = context.spec().chain().blockInterval().duration();
         Instant start =
-                trial.instances()
+                context.instances()
                         .map(Instance::startedAt)
                         .max(Comparator.naturalOrder())
-                        .orElse(trial.now());
+                        .orElse(context.now());
         long blocksSince =
-                trial.network()
+                context.network()
                         .headSlot()
                         .map(head -> Duration.between(start, head).toMillis())
                         .map(millis -> Math.ceilDiv(millis, interval.toMillis()))
@@ -68,11 +68,11 @@ final class Baselines {
     }
 
     /** Counts elapsed slots that have no block yet. They will be counted as missed, but are not new misses. */
-    static long lateSlots(Trial trial) {
-        Duration interval = trial.spec().chain().blockInterval().duration();
-        return trial.network()
+    static long lateSlots(GateContext context) {
+        Duration interval = context.spec().chain().blockInterval().duration();
+        return context.network()
                 .headSlot()
-                .map(head -> Duration.between(head, trial.now()).dividedBy(interval) - 1)
+                .map(head -> Duration.between(head, context.now()).dividedBy(interval) - 1)
                 .filter(late -> late > 0)
                 .orElse(0L);
     }

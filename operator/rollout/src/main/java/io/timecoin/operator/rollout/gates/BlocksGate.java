@@ -8,8 +8,8 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Standing;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -30,29 +30,29 @@ final class BlocksGate implements Gate {
     private static final int LONG_BACKLOG = 1_000;
 
     @Override
-    public Verdict judge(Trial trial) {
-        if (trial.network().head().isEmpty()) {
+    public Verdict evaluate(GateContext context) {
+        if (context.network().head().isEmpty()) {
             return Verdict.unknown("no masternode answers");
         }
         Verdict voters =
-                asksForBlocks(trial.spec(), trial.atTheEnd())
-                        ? judgeBlocks(trial)
-                        : judgeHeartbeats(trial);
+                requiresBlocks(context.spec(), context.isFinalGate())
+                        ? checkBlocks(context)
+                        : checkHeartbeats(context);
         return voters instanceof Verdict.Pass
-                ? trial.each(one -> judgeStandby(trial, one))
+                ? context.checkEach(one -> checkStandby(context, one))
                 : voters;
     }
 
     /** Standbys sign no blocks. Only voters get their heartbeats; without a live voter the ready gate suffices. */
-    private static Verdict judgeStandby(Trial trial, Masternode masternode) {
-        Network network = trial.network();
-        Instant start = masternode.instance().map(Instance::startedAt).orElse(trial.now());
+    private static Verdict checkStandby(GateContext context, Masternode masternode) {
+        Network network = context.network();
+        Instant start = masternode.instance().map(Instance::startedAt).orElse(context.now());
         boolean isUnheard =
                 network.isStandby(masternode)
                         && network.nodeId(masternode)
                                 .filter(id -> network.seats().wasHeardSince(id, start))
                                 .isEmpty();
-        return isUnheard && network.count(Standing.LIVE) > 0
+        return isUnheard && network.count(NodeLiveness.LIVE) > 0
                 ? Verdict.fail(
                         "no voter received a heartbeat of standby %s since its start"
                                 .formatted(masternode.name()))
@@ -60,7 +60,7 @@ final class BlocksGate implements Gate {
     }
 
     /** Whether the gate requires blocks rather than heartbeats, in a wave or in the final gate. */
-    static boolean asksForBlocks(TimeNetworkSpec spec, boolean atTheEnd) {
+    static boolean requiresBlocks(TimeNetworkSpec spec, boolean atTheEnd) {
         Duration interval = spec.chain().blockInterval().duration();
         return atTheEnd
                 || switch (spec.rollout().gates().blocks().when()) {
@@ -70,86 +70,90 @@ final class BlocksGate implements Gate {
                 };
     }
 
-    private static Verdict judgeBlocks(Trial trial) {
-        if (trial.baseline().isEmpty()) {
+    private static Verdict checkBlocks(GateContext context) {
+        if (context.baseline().isEmpty()) {
             return Verdict.unknown("measured once the masternodes are ready");
         }
-        GateBaseline from = trial.baseline().get();
-        BlockGateSpec wanted = trial.spec().rollout().gates().blocks();
-        long advance = trial.network().height() - from.height();
+        GateBaseline from = context.baseline().get();
+        BlockGateSpec wanted = context.spec().rollout().gates().blocks();
+        long advance = context.network().height() - from.height();
         Verdict signed =
                 wanted.signedByUpgraded() && advance > 0
-                        ? judgeSigned(trial, from.height())
+                        ? checkSigned(context, from.height())
                         : Verdict.pass();
-        if (trial.network().isShared() && !(signed instanceof Verdict.Pass)) {
+        if (context.network().isShared() && !(signed instanceof Verdict.Pass)) {
             return signed;
         }
-        if (isDisturbed(trial, from)) {
-            return missing(
-                    trial,
+        if (isDisturbed(context, from)) {
+            return missingBlocks(
+                    context,
                     advance > 0,
                     "%s missed since %s"
-                            .formatted(Words.count(missedSince(trial, from), "slot"), from.at()));
+                            .formatted(
+                                    MessageText.count(missedSince(context, from), "slot"),
+                                    from.at()));
         }
         if (advance < wanted.minAdvance()) {
-            return missing(
-                    trial,
+            return missingBlocks(
+                    context,
                     advance > 0,
                     "%d of %d blocks since height %d%s"
                             .formatted(
                                     Math.max(0, advance),
                                     wanted.minAdvance(),
                                     from.height(),
-                                    nextDue(trial)));
+                                    nextDue(context)));
         }
-        if (missedSince(trial, from) + Baselines.lateSlots(trial) > 0
-                && !isCatchingUp(trial, from, advance)) {
-            return missing(
-                    trial, false, "block %d is overdue".formatted(trial.network().height() + 1));
+        if (missedSince(context, from) + Baselines.lateSlots(context) > 0
+                && !isCatchingUp(context, from, advance)) {
+            return missingBlocks(
+                    context,
+                    false,
+                    "block %d is overdue".formatted(context.network().height() + 1));
         }
         return signed;
     }
 
     /** Whether the chain was halted for a long time before the baseline and is catching up with its schedule. */
-    private static boolean isCatchingUp(Trial trial, GateBaseline from, long advance) {
-        long backlog = -missedSince(trial, from);
-        Duration interval = trial.spec().chain().blockInterval().duration();
-        long newSlots = Duration.between(from.at(), trial.now()).dividedBy(interval);
+    private static boolean isCatchingUp(GateContext context, GateBaseline from, long advance) {
+        long backlog = -missedSince(context, from);
+        Duration interval = context.spec().chain().blockInterval().duration();
+        long newSlots = Duration.between(from.at(), context.now()).dividedBy(interval);
         return backlog > LONG_BACKLOG && advance > newSlots + 1;
     }
 
-    private static String nextDue(Trial trial) {
-        ChainSpec chain = trial.spec().chain();
-        return trial.network()
+    private static String nextDue(GateContext context) {
+        ChainSpec chain = context.spec().chain();
+        return context.network()
                 .headSlot()
                 .map(head -> head.plus(chain.blockInterval().duration()))
-                .filter(due -> due.isAfter(trial.now().plus(NOTABLE_WAIT)))
+                .filter(due -> due.isAfter(context.now().plus(NOTABLE_WAIT)))
                 .map(due -> ", the next is due at " + due)
                 .orElse("");
     }
 
     /** Reports missing blocks. On a shared chain they only delay the wave, if it signs the blocks that do arrive. */
-    private static Verdict missing(Trial trial, boolean comes, String message) {
-        boolean isOfOthers = trial.areOthersToBlame() || (trial.network().isShared() && comes);
-        return isOfOthers ? new Verdict.HeldUp(message) : Verdict.fail(message);
+    private static Verdict missingBlocks(GateContext context, boolean comes, String message) {
+        boolean isOfOthers = context.isExternalFault() || (context.network().isShared() && comes);
+        return isOfOthers ? new Verdict.Blocked(message) : Verdict.fail(message);
     }
 
     /** Whether a slot was missed since the baseline. */
-    static boolean isDisturbed(Trial trial, GateBaseline from) {
-        return missedSince(trial, from) > 0;
+    static boolean isDisturbed(GateContext context, GateBaseline from) {
+        return missedSince(context, from) > 0;
     }
 
-    private static long missedSince(Trial trial, GateBaseline from) {
-        return trial.network().missedSlots() - from.missedSlots();
+    private static long missedSince(GateContext context, GateBaseline from) {
+        return context.network().missedSlots() - from.missedSlots();
     }
 
-    private static Verdict judgeSigned(Trial trial, long from) {
-        return trial.eachSigner((one, status) -> judgeSigned(trial, one, status, from));
+    private static Verdict checkSigned(GateContext context, long from) {
+        return context.checkEachVoter((one, status) -> checkSigned(context, one, status, from));
     }
 
-    private static Verdict judgeSigned(
-            Trial trial, Masternode masternode, NodeStatus status, long from) {
-        long seen = trial.network().activity().lastSigned(status.nodeId());
+    private static Verdict checkSigned(
+            GateContext context, Masternode masternode, NodeStatus status, long from) {
+        long seen = context.network().activity().lastSigned(status.nodeId());
         return seen > from
                 ? Verdict.pass()
                 : Verdict.fail(
@@ -158,18 +162,21 @@ final class BlocksGate implements Gate {
     }
 
     /** Passes if the nodes report no heartbeats; the final gate still checks blocks. */
-    private static Verdict judgeHeartbeats(Trial trial) {
-        return trial.network().activity().hasHeartbeats()
-                ? trial.eachSigner((one, status) -> judgeHeartbeat(trial, one, status))
+    private static Verdict checkHeartbeats(GateContext context) {
+        return context.network().activity().hasHeartbeats()
+                ? context.checkEachVoter((one, status) -> checkHeartbeat(context, one, status))
                 : Verdict.pass();
     }
 
-    private static Verdict judgeHeartbeat(Trial trial, Masternode masternode, NodeStatus status) {
-        Instant start = masternode.instance().map(Instance::startedAt).orElse(trial.now());
-        long members = 1 + trial.network().activity().seenSince(status.nodeId(), start);
-        int quorum = trial.network().quorum().votes();
+    private static Verdict checkHeartbeat(
+            GateContext context, Masternode masternode, NodeStatus status) {
+        Instant start = masternode.instance().map(Instance::startedAt).orElse(context.now());
+        long members = 1 + context.network().activity().seenSince(status.nodeId(), start);
+        int quorum = context.network().quorum().votes();
         int wanted =
-                trial.network().isShared() ? Math.min(quorum, trial.network().answers()) : quorum;
+                context.network().isShared()
+                        ? Math.min(quorum, context.network().answers())
+                        : quorum;
         return members >= wanted
                 ? Verdict.pass()
                 : Verdict.fail(

@@ -3,5 +3,5 @@ package io.timecoin.operator.rollout.gates;
 /** A health check that masternodes must pass before the rollout continues. */
 @FunctionalInterface
 interface Gate {
-    Verdict judge(Trial trial);
+    Verdict evaluate(GateContext context);
 }

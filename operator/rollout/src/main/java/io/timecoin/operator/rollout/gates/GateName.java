@@ -39,7 +39,7 @@ public enum GateName {
      * Whether the gate measures over its own period. Such a gate must pass only at the last sample, and the others at
      * each consecutive sample, so that the samples and the period overlap.
      */
-    public boolean isLasting() {
+    public boolean measuresPeriod() {
         return lasting;
     }
 }

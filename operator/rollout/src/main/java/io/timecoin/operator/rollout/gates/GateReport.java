@@ -20,17 +20,17 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
 
     /** Whether the sample counts: all gates pass, except possibly those that measure over a period. */
     public boolean isGoodSample() {
-        return holds(name -> !name.isLasting());
+        return allPass(name -> !name.measuresPeriod());
     }
 
     /** Whether every gate passes. */
     public boolean isPassed() {
-        return holds(_ -> true);
+        return allPass(_ -> true);
     }
 
     /** Whether this is the only gate that does not pass. */
-    public boolean lacksOnly(GateName name) {
-        return !passes(name) && holds(other -> other != name);
+    public boolean failsOnly(GateName name) {
+        return !passes(name) && allPass(other -> other != name);
     }
 
     /** The verdicts of the other gates. */
@@ -41,9 +41,9 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
     }
 
     /** Describes the first permanent failure, if any. */
-    public Optional<String> failedForGood() {
-        return firstProblem(verdict -> verdict instanceof Verdict.Fail fail && fail.forGood())
-                .map(GateReport::words);
+    public Optional<String> permanentFailure() {
+        return firstProblem(verdict -> verdict instanceof Verdict.Fail fail && fail.permanent())
+                .map(GateReport::describe);
     }
 
     /** Whether some gates do not pass, but none is known to fail. */
@@ -52,33 +52,35 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
     }
 
     /** Whether the gates wait only for masternodes of other owners. */
-    public boolean isHeldUpByOthers() {
+    public boolean isBlockedExternally() {
         return !isPassed()
                 && verdicts.values().stream()
                         .allMatch(verdict ->
                                 switch (verdict) {
-                                    case Verdict.Pass(), Verdict.HeldUp _ -> true;
+                                    case Verdict.Pass(), Verdict.Blocked _ -> true;
                                     case Verdict.Fail _, Verdict.Unknown _ -> false;
                                 });
     }
 
     /** Describes the first gate that does not pass; a failure takes precedence over an unknown result. */
     public Optional<String> problem() {
-        return worst().map(GateReport::words);
+        return worst().map(GateReport::describe);
     }
 
     /** Whether the reported problem is a container that does not appear to run a masternode. */
-    public boolean isProblemForeign() {
-        return worst().map(Map.Entry::getValue).filter(GateReport::isForeign).isPresent();
+    public boolean isNotAMasternode() {
+        return worst().map(Map.Entry::getValue)
+                .filter(GateReport::indicatesNoMasternode)
+                .isPresent();
     }
 
     private Optional<Map.Entry<GateName, Verdict>> worst() {
         return firstProblem(Verdict.Fail.class::isInstance)
                 .or(() -> firstProblem(Verdict.Unknown.class::isInstance))
-                .or(() -> firstProblem(Verdict.HeldUp.class::isInstance));
+                .or(() -> firstProblem(Verdict.Blocked.class::isInstance));
     }
 
-    private boolean holds(Predicate<GateName> names) {
+    private boolean allPass(Predicate<GateName> names) {
         return verdicts.keySet().stream().filter(names).allMatch(this::passes);
     }
 
@@ -99,7 +101,7 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
                 .toList();
     }
 
-    private static String words(Map.Entry<GateName, Verdict> judged) {
+    private static String describe(Map.Entry<GateName, Verdict> judged) {
         return judged.getKey().text() + ": " + message(judged.getValue()).orElse("holds");
     }
 
@@ -108,13 +110,13 @@ public record GateReport(Map<GateName, Verdict> verdicts) {
             case Verdict.Pass() -> Optional.empty();
             case Verdict.Fail fail -> Optional.of(fail.message());
             case Verdict.Unknown unknown -> Optional.of(unknown.message());
-            case Verdict.HeldUp(String message) -> Optional.of(message);
+            case Verdict.Blocked(String message) -> Optional.of(message);
         };
     }
 
-    private static boolean isForeign(Verdict verdict) {
+    private static boolean indicatesNoMasternode(Verdict verdict) {
         return switch (verdict) {
-            case Verdict.Pass(), Verdict.HeldUp _ -> false;
+            case Verdict.Pass(), Verdict.Blocked _ -> false;
             case Verdict.Fail fail -> fail.foreign();
             case Verdict.Unknown unknown -> unknown.foreign();
         };

@@ -13,8 +13,8 @@ public final class Gates {
     private Gates() {}
 
     /** Evaluates all gates. */
-    public static GateReport judge(Trial trial) {
-        return judge(trial, EnumSet.allOf(GateName.class));
+    public static GateReport evaluate(GateContext context) {
+        return evaluate(context, EnumSet.allOf(GateName.class));
     }
 
     /**
@@ -22,11 +22,11 @@ public final class Gates {
      *
      * @param atTheEnd whether this is the final gate
      */
-    public static Duration usualWait(TimeNetworkSpec spec, boolean atTheEnd) {
+    public static Duration expectedWait(TimeNetworkSpec spec, boolean atTheEnd) {
         GatesSpec gates = spec.rollout().gates();
         Duration stable = gates.handshakes().stableFor().duration();
         Duration blocks =
-                BlocksGate.asksForBlocks(spec, atTheEnd)
+                BlocksGate.requiresBlocks(spec, atTheEnd)
                         ? blockTime(spec, atTheEnd)
                         : Duration.ZERO;
         Duration samples = gates.interval().duration().multipliedBy(gates.samples());
@@ -41,17 +41,17 @@ public final class Gates {
      */
     public static Duration blockTime(TimeNetworkSpec spec, boolean atTheEnd) {
         int blocks =
-                BlocksGate.asksForBlocks(spec, atTheEnd)
+                BlocksGate.requiresBlocks(spec, atTheEnd)
                         ? spec.rollout().gates().blocks().minAdvance()
                         : 1;
         return spec.chain().blockInterval().duration().multipliedBy(blocks);
     }
 
     /** Evaluates the given gates. */
-    public static GateReport judge(Trial trial, Set<GateName> names) {
+    public static GateReport evaluate(GateContext context, Set<GateName> names) {
         Map<GateName, Verdict> verdicts = new EnumMap<>(GateName.class);
         for (GateName name : names) {
-            verdicts.put(name, gate(name).judge(trial));
+            verdicts.put(name, gate(name).evaluate(context));
         }
         return new GateReport(verdicts);
     }

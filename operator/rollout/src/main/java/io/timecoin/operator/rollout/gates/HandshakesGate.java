@@ -5,7 +5,7 @@ import io.timecoin.crds.v1alpha1.status.GateBaseline;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.MasternodeConnections.Link;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,24 +17,26 @@ import java.util.Optional;
  */
 final class HandshakesGate implements Gate {
     @Override
-    public Verdict judge(Trial trial) {
-        List<Masternode> mesh = trial.mesh();
+    public Verdict evaluate(GateContext context) {
+        List<Masternode> mesh = context.mesh();
         Verdict held =
-                trial.eachAnswer((masternode, _) -> judgeConnections(trial, masternode, mesh));
-        return held instanceof Verdict.Pass ? judgeSuccess(trial) : held;
+                context.checkEachStatus(
+                        (masternode, _) -> checkConnections(context, masternode, mesh));
+        return held instanceof Verdict.Pass ? checkSuccessRate(context) : held;
     }
 
-    private static Verdict judgeConnections(
-            Trial trial, Masternode masternode, List<Masternode> mesh) {
-        Network network = trial.network();
-        if (network.isShared() && network.connections().countOutside(masternode.name()) == 0) {
+    private static Verdict checkConnections(
+            GateContext context, Masternode masternode, List<Masternode> mesh) {
+        Network network = context.network();
+        if (network.isShared() && network.connections().countExternal(masternode.name()) == 0) {
             return Verdict.fail(
                     "%s: connected to none of the %s of other owners"
                             .formatted(
                                     masternode.name(),
-                                    Words.count(network.outsiders().size(), "masternode")));
+                                    MessageText.count(
+                                            network.externalVoters().size(), "masternode")));
         }
-        if (!network.isCounted(masternode)) {
+        if (!network.isVoter(masternode)) {
             return Verdict.pass();
         }
         List<String> missing = new ArrayList<>();
@@ -43,7 +45,7 @@ final class HandshakesGate implements Gate {
                 continue;
             }
             Optional<Link> link =
-                    trial.network().connections().between(masternode.name(), other.name());
+                    context.network().connections().between(masternode.name(), other.name());
             if (link.isEmpty()) {
                 missing.add(other.name());
             } else if (link.get().count() > 1) {
@@ -62,35 +64,39 @@ final class HandshakesGate implements Gate {
                                 masternode.name(),
                                 wanted - missing.size(),
                                 wanted,
-                                Words.few(missing)));
+                                MessageText.abbreviate(missing)));
     }
 
-    private static Verdict judgeSuccess(Trial trial) {
-        return trial.baseline()
-                .filter(from -> isDisturbed(trial, from))
-                .map(from -> failedSince(trial, from))
+    private static Verdict checkSuccessRate(GateContext context) {
+        return context.baseline()
+                .filter(from -> isDisturbed(context, from))
+                .map(from -> failedSince(context, from))
                 .orElse(Verdict.pass());
     }
 
     /** Whether too many handshakes failed since the baseline, or a restart reset the counters. */
-    static boolean isDisturbed(Trial trial, GateBaseline from) {
-        Baselines.Handshakes since = Baselines.handshakes(trial).since(from);
+    static boolean isDisturbed(GateContext context, GateBaseline from) {
+        Baselines.Handshakes since = Baselines.handshakes(context).since(from);
         boolean restarted = since.completed() < 0 || since.failed() < 0;
-        return trial.network().isShared()
+        return context.network().isShared()
                 ? restarted
-                : restarted || !wanted(trial).isReachedBy(since.completed(), since.ended());
+                : restarted || !minSuccess(context).isReachedBy(since.completed(), since.ended());
     }
 
-    private static Verdict failedSince(Trial trial, GateBaseline from) {
-        Baselines.Handshakes since = Baselines.handshakes(trial).since(from);
-        return since.failed() > 0 && !trial.network().isShared()
+    private static Verdict failedSince(GateContext context, GateBaseline from) {
+        Baselines.Handshakes since = Baselines.handshakes(context).since(from);
+        return since.failed() > 0 && !context.network().isShared()
                 ? Verdict.fail(
                         "%d of %d failed since %s, expected %s to complete"
-                                .formatted(since.failed(), since.ended(), from.at(), wanted(trial)))
+                                .formatted(
+                                        since.failed(),
+                                        since.ended(),
+                                        from.at(),
+                                        minSuccess(context)))
                 : Verdict.fail("a masternode restarted since " + from.at());
     }
 
-    private static Percent wanted(Trial trial) {
-        return trial.spec().rollout().gates().handshakes().minSuccess();
+    private static Percent minSuccess(GateContext context) {
+        return context.spec().rollout().gates().handshakes().minSuccess();
     }
 }

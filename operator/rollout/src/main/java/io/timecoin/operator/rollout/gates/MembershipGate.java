@@ -12,39 +12,39 @@ import java.util.Optional;
  */
 final class MembershipGate implements Gate {
     @Override
-    public Verdict judge(Trial trial) {
-        List<Masternode> mesh = trial.mesh();
+    public Verdict evaluate(GateContext context) {
+        List<Masternode> mesh = context.mesh();
         Optional<Masternode> first =
-                mesh.stream().filter(one -> active(trial, one).isPresent()).findFirst();
+                mesh.stream().filter(one -> active(context, one).isPresent()).findFirst();
         if (mesh.isEmpty()) {
             return Verdict.pass();
         }
         if (first.isEmpty()) {
             return Verdict.unknown("no masternode answers");
         }
-        int counted = active(trial, first.get()).orElse(0);
+        int counted = active(context, first.get()).orElse(0);
         if (counted < mesh.size()) {
             return Verdict.fail(
                     "%s counts %d active masternodes, expected %d"
                             .formatted(first.get().name(), counted, mesh.size()));
         }
-        return Trial.firstProblem(
+        return GateContext.firstProblem(
                 mesh,
                 other ->
-                        active(trial, other)
+                        active(context, other)
                                 .filter(theirs -> theirs != counted)
                                 .map(theirs ->
                                         differs(other.name(), theirs, first.get().name(), counted))
                                 .map(message ->
-                                        trial.network().isShared()
-                                                ? new Verdict.HeldUp(message)
+                                        context.network().isShared()
+                                                ? new Verdict.Blocked(message)
                                                 : Verdict.fail(message))
                                 .orElse(Verdict.pass()));
     }
 
-    private static Optional<Integer> active(Trial trial, Masternode masternode) {
-        return trial.network()
-                .answer(masternode)
+    private static Optional<Integer> active(GateContext context, Masternode masternode) {
+        return context.network()
+                .statusOf(masternode)
                 .map(NodeStatus::consensus)
                 .map(NodeStatus.Consensus::activeMasternodes);
     }

@@ -16,37 +16,38 @@ import java.util.List;
 final class PaymentsGate implements Gate {
 
     /** A healthy masternode may skip a payment that is final before its turn, so an old one proves nothing. */
-    private static final Duration TRAFFIC_COUNTS_FOR = Duration.ofSeconds(30);
+    private static final Duration TRAFFIC_WINDOW = Duration.ofSeconds(30);
 
     @Override
-    public Verdict judge(Trial trial) {
-        return trial.eachSigner((masternode, status) -> judge(trial, masternode, status));
+    public Verdict evaluate(GateContext context) {
+        return context.checkEachVoter(
+                (masternode, status) -> evaluate(context, masternode, status));
     }
 
-    private static Verdict judge(Trial trial, Masternode masternode, NodeStatus status) {
+    private static Verdict evaluate(GateContext context, Masternode masternode, NodeStatus status) {
         if (!status.payments().approves()) {
-            return doOthersApprove(trial) && !isExcused(trial.network(), status)
+            return doOthersApprove(context) && !isExcused(context.network(), status)
                     ? Verdict.fail(masternode.name() + " " + status.payments().reason())
                     : Verdict.pass();
         }
 
-        Instant start = masternode.instance().map(Instance::startedAt).orElse(trial.now());
-        if (trial.network().approvals().hasApprovedSince(status.nodeId(), start)) {
+        Instant start = masternode.instance().map(Instance::startedAt).orElse(context.now());
+        if (context.network().approvals().hasApprovedSince(status.nodeId(), start)) {
             return Verdict.pass();
         }
         if (status.payments().probes()) {
             return unseen(masternode, "the probe");
         }
-        return hasTraffic(trial)
+        return hasTraffic(context)
                 ? unseen(masternode, "any of the recent payments")
                 : Verdict.pass();
     }
 
     /** If no other node approves, the cause is not the image but a full mempool or a restore from a backup. */
-    private static boolean doOthersApprove(Trial trial) {
-        Network network = trial.network();
-        return network.masternodes(other -> !trial.isNew(other)).stream()
-                .flatMap(other -> network.answer(other).stream())
+    private static boolean doOthersApprove(GateContext context) {
+        Network network = context.network();
+        return network.masternodes(other -> !context.isNew(other)).stream()
+                .flatMap(other -> network.statusOf(other).stream())
                 .anyMatch(status -> status.payments().approves());
     }
 
@@ -56,18 +57,19 @@ final class PaymentsGate implements Gate {
      */
     private static boolean isExcused(Network network, NodeStatus status) {
         long notApproving =
-                network.masternodes(network::isCounted).stream()
-                        .flatMap(one -> network.answer(one).stream())
+                network.masternodes(network::isVoter).stream()
+                        .flatMap(one -> network.statusOf(one).stream())
                         .filter(answer -> !answer.payments().approves())
                         .count();
-        return status.payments().waitsForBlocks() && notApproving <= network.quorum().spare();
+        return status.payments().waitsForBlocks()
+                && notApproving <= network.quorum().faultTolerance();
     }
 
-    private static boolean hasTraffic(Trial trial) {
-        Instant recent = trial.now().minus(TRAFFIC_COUNTS_FOR);
-        return trial.baseline()
+    private static boolean hasTraffic(GateContext context) {
+        Instant recent = context.now().minus(TRAFFIC_WINDOW);
+        return context.baseline()
                 .map(from -> Collections.max(List.of(from.at(), recent)))
-                .filter(trial.network().approvals()::hasTrafficSince)
+                .filter(context.network().approvals()::hasTrafficSince)
                 .isPresent();
     }
 

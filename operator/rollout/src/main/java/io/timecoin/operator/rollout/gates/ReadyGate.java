@@ -2,25 +2,26 @@ package io.timecoin.operator.rollout.gates;
 
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.text.MessageText;
 
 /** Checks that each masternode passes its readiness probe, is synced, and is near the head of the chain. */
 final class ReadyGate implements Gate {
     @Override
-    public Verdict judge(Trial trial) {
-        return trial.eachAnswer((masternode, status) -> judge(trial, masternode, status));
+    public Verdict evaluate(GateContext context) {
+        return context.checkEachStatus(
+                (masternode, status) -> evaluate(context, masternode, status));
     }
 
-    private static Verdict judge(Trial trial, Masternode masternode, NodeStatus status) {
-        long behind = trial.network().height() - status.chain().height();
-        long allowed = trial.spec().rollout().gates().maxHeightLag();
+    private static Verdict evaluate(GateContext context, Masternode masternode, NodeStatus status) {
+        long behind = context.network().height() - status.chain().height();
+        long allowed = context.spec().rollout().gates().maxHeightLag();
         if (behind > allowed) {
             return Verdict.fail(
                     "%s is %s behind height %d, expected at most %d"
                             .formatted(
                                     masternode.name(),
-                                    Words.count(behind, "block"),
-                                    trial.network().height(),
+                                    MessageText.count(behind, "block"),
+                                    context.network().height(),
                                     allowed));
         }
         if (!status.synced()) {

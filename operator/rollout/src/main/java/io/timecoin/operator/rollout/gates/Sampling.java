@@ -29,28 +29,28 @@ public record Sampling(RolloutStatus rollout, GateReport report, boolean isPasse
     private static final int EARLY_TICK_PERCENT = 80;
 
     /** Takes one sample, measured from the rollout's baseline. */
-    public static Sampling take(RolloutStatus rollout, Trial trial) {
-        GateReport report = Gates.judge(trial);
-        GatesSpec spec = trial.spec().rollout().gates();
+    public static Sampling take(RolloutStatus rollout, GateContext context) {
+        GateReport report = Gates.evaluate(context);
+        GatesSpec spec = context.spec().rollout().gates();
         RolloutStatus.Builder next =
                 rollout.toBuilder()
-                        .baseline(baseline(rollout, trial, report).orElse(null))
+                        .baseline(baseline(rollout, context, report).orElse(null))
                         .gates(report.toStatus());
         if (!report.isGoodSample()) {
             return new Sampling(next.passes(0).build(), report, false);
         }
         int passes = rollout.passes();
-        if (isDue(rollout, spec, trial.now())) {
+        if (isDue(rollout, spec, context.now())) {
             passes = Math.min(spec.samples(), passes + 1);
-            next.passes(passes).sampledAt(trial.now());
+            next.passes(passes).sampledAt(context.now());
         }
         return new Sampling(next.build(), report, passes >= spec.samples() && report.isPassed());
     }
 
     /** Returns the rollout with a new baseline, so that the gates must pass again from now on. */
-    public static RolloutStatus restart(RolloutStatus rollout, Trial trial) {
+    public static RolloutStatus restart(RolloutStatus rollout, GateContext context) {
         return rollout.toBuilder()
-                .baseline(Baselines.take(trial, trial.network().height()))
+                .baseline(Baselines.capture(context, context.network().height()))
                 .build();
     }
 
@@ -61,24 +61,26 @@ public record Sampling(RolloutStatus rollout, GateReport report, boolean isPasse
     }
 
     private static Optional<GateBaseline> baseline(
-            RolloutStatus rollout, Trial trial, GateReport report) {
+            RolloutStatus rollout, GateContext context, GateReport report) {
         boolean up = report.passes(GateName.VERSION) && report.passes(GateName.READY);
         if (!up) {
             return Optional.empty();
         }
-        long started = startsChain(rollout, trial.spec()) ? 0 : Baselines.heightAtLastStart(trial);
+        long started =
+                startsChain(rollout, context.spec()) ? 0 : Baselines.heightAtLastStart(context);
         return Optional.of(
-                trial.baseline()
-                        .map(from -> renewed(trial, from, started))
-                        .orElseGet(() -> Baselines.take(trial, started)));
+                context.baseline()
+                        .map(from -> renewed(context, from, started))
+                        .orElseGet(() -> Baselines.capture(context, started)));
     }
 
-    private static GateBaseline renewed(Trial trial, GateBaseline from, long heightAtLastStart) {
-        if (BlocksGate.isDisturbed(trial, from)) {
-            return Baselines.take(trial, trial.network().height());
+    private static GateBaseline renewed(
+            GateContext context, GateBaseline from, long heightAtLastStart) {
+        if (BlocksGate.isDisturbed(context, from)) {
+            return Baselines.capture(context, context.network().height());
         }
-        return HandshakesGate.isDisturbed(trial, from)
-                ? Baselines.take(trial, Math.max(from.height(), heightAtLastStart))
+        return HandshakesGate.isDisturbed(context, from)
+                ? Baselines.capture(context, Math.max(from.height(), heightAtLastStart))
                 : from;
     }
 

@@ -10,10 +10,10 @@ public sealed interface Verdict {
      * The gate fails.
      *
      * @param message the masternode, and the measured and expected values
-     * @param forGood whether the failure is permanent
+     * @param permanent whether the failure is permanent
      * @param foreign whether the container does not appear to run a masternode
      */
-    record Fail(String message, boolean forGood, boolean foreign) implements Verdict {}
+    record Fail(String message, boolean permanent, boolean foreign) implements Verdict {}
 
     /**
      * The result cannot be determined.
@@ -28,7 +28,7 @@ public sealed interface Verdict {
      *
      * @param message a description of what is missing
      */
-    record HeldUp(String message) implements Verdict {}
+    record Blocked(String message) implements Verdict {}
 
     static Verdict pass() {
         return new Pass();
@@ -40,7 +40,7 @@ public sealed interface Verdict {
     }
 
     /** Returns a failure that waiting cannot resolve. */
-    static Verdict failForGood(String message) {
+    static Verdict failPermanently(String message) {
         return new Fail(message, true, false);
     }
 

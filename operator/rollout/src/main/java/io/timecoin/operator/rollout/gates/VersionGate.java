@@ -5,8 +5,8 @@ import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Standing;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 
 /**
@@ -20,17 +20,17 @@ final class VersionGate implements Gate {
     private static final String NEEDS_CPU = "; give it more CPU, or run fewer nodes on its machine";
 
     /** A node responds within seconds of its start, long before it has synced. */
-    private static final Duration FIRST_ANSWER = Duration.ofSeconds(60);
+    private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
     /** Restarts before a crash loop counts as permanent; the first ones may have an external cause. */
-    private static final int CRASHES = 3;
+    private static final int CRASH_LOOP_RESTARTS = 3;
 
     @Override
-    public Verdict judge(Trial trial) {
-        return trial.each(masternode -> judge(trial, masternode));
+    public Verdict evaluate(GateContext context) {
+        return context.checkEach(masternode -> evaluate(context, masternode));
     }
 
-    private Verdict judge(Trial trial, Masternode masternode) {
+    private Verdict evaluate(GateContext context, Masternode masternode) {
         if (masternode.instance().isEmpty()) {
             return Verdict.fail(
                     masternode.container() instanceof ContainerState.Refused(String words)
@@ -38,23 +38,23 @@ final class VersionGate implements Gate {
                             : masternode.name() + " has no instance yet");
         }
         Instance instance = masternode.instance().get();
-        if (!masternode.runs(trial.target().id())) {
+        if (!masternode.runs(context.target().id())) {
             return Verdict.fail(
                     "%s runs revision %s, expected %s"
                             .formatted(
-                                    masternode.name(), instance.revision(), trial.target().id()));
+                                    masternode.name(), instance.revision(), context.target().id()));
         }
         return switch (masternode.container()) {
             case ContainerState.Waiting waiting ->
-                    judgeWaiting(masternode.name(), instance, waiting);
+                    checkWaiting(masternode.name(), instance, waiting);
             case ContainerState.Stopped(String reason) ->
                     Verdict.fail(masternode.name() + " is stopped: " + reason);
             case ContainerState.Refused(String words) -> Verdict.fail(refused(masternode, words));
             case ContainerState.Running() ->
-                    trial.network()
-                            .answer(masternode)
-                            .map(status -> judgeAnswer(trial, masternode, status))
-                            .orElseGet(() -> judgeSilence(trial, masternode, instance));
+                    context.network()
+                            .statusOf(masternode)
+                            .map(status -> checkStatus(context, masternode, status))
+                            .orElseGet(() -> checkUnresponsive(context, masternode, instance));
         };
     }
 
@@ -62,42 +62,46 @@ final class VersionGate implements Gate {
         return masternode.name() + " cannot be created: " + words;
     }
 
-    private static Verdict judgeWaiting(
+    private static Verdict checkWaiting(
             String name, Instance instance, ContainerState.Waiting waiting) {
-        if (waiting.isCrashLoop() && instance.restarts() >= CRASHES) {
-            return Verdict.failForGood(
+        if (waiting.isCrashLoop() && instance.restarts() >= CRASH_LOOP_RESTARTS) {
+            return Verdict.failPermanently(
                     "%s is in a crash loop: %d restarts%s"
                             .formatted(name, instance.restarts(), waiting.detail()));
         }
         return Verdict.fail(name + " does not start: " + waiting.reason());
     }
 
-    private static Verdict judgeSilence(Trial trial, Masternode masternode, Instance instance) {
+    private static Verdict checkUnresponsive(
+            GateContext context, Masternode masternode, Instance instance) {
         String name = masternode.name();
-        if (masternode.health() instanceof Health.Foreign(String answer)) {
+        if (masternode.health() instanceof Health.NotAMasternode(String answer)) {
             return new Verdict.Fail(
                     "%s runs %s, which does not answer as a masternode does: %s%s"
-                            .formatted(name, trial.target().image(), answer, NO_MASTERNODE),
+                            .formatted(name, context.target().image(), answer, NO_MASTERNODE),
                     false,
                     true);
         }
         if (masternode.health() instanceof Health.Unreachable(String cause, boolean isSlow)
                 && isSlow) {
-            return slow(trial, masternode, "%s is slow: %s%s".formatted(name, cause, NEEDS_CPU));
+            return slow(context, masternode, "%s is slow: %s%s".formatted(name, cause, NEEDS_CPU));
         }
         // A container that neither the operator nor a peer has reached since its start may not be a
         // masternode. By the final gate, each has passed its wave as one.
-        Duration silent = Duration.between(instance.startedAt(), trial.now());
+        Duration silent = Duration.between(instance.startedAt(), context.now());
         boolean foreign =
-                !trial.atTheEnd()
-                        && silent.compareTo(FIRST_ANSWER) >= 0
-                        && !trial.network().connections().isSeen(name);
+                !context.isFinalGate()
+                        && silent.compareTo(FIRST_RESPONSE_TIMEOUT) >= 0
+                        && !context.network().connections().isSeen(name);
         String doubt =
                 foreign
                         ? "; it has run %s for %s%s"
-                                .formatted(trial.target().image(), Words.of(silent), NO_MASTERNODE)
+                                .formatted(
+                                        context.target().image(),
+                                        MessageText.of(silent),
+                                        NO_MASTERNODE)
                         : "";
-        return trial.network().standing(masternode) == Standing.DOWN
+        return context.network().liveness(masternode) == NodeLiveness.DOWN
                 ? new Verdict.Fail(
                         name + " does not answer, and no masternode is connected with it" + doubt,
                         false,
@@ -106,8 +110,8 @@ final class VersionGate implements Gate {
                         name + " does not answer: " + cause(masternode) + doubt, foreign);
     }
 
-    private static Verdict slow(Trial trial, Masternode masternode, String problem) {
-        return trial.network().standing(masternode) == Standing.DOWN
+    private static Verdict slow(GateContext context, Masternode masternode, String problem) {
+        return context.network().liveness(masternode) == NodeLiveness.DOWN
                 ? Verdict.fail(problem)
                 : new Verdict.Unknown(problem, false);
     }
@@ -115,70 +119,77 @@ final class VersionGate implements Gate {
     private static String cause(Masternode masternode) {
         return switch (masternode.health()) {
             case Health.Unreachable(String cause, _) -> cause;
-            case Health.Foreign(String answer) -> answer;
+            case Health.NotAMasternode(String answer) -> answer;
             case Health.NotRunning() -> "not running";
             case Health.Answered _ -> "its last answer is old";
         };
     }
 
-    private static Verdict judgeAnswer(Trial trial, Masternode masternode, NodeStatus status) {
-        String network = Words.of(trial.spec().chain().network());
-        NodeStatus other = reference(trial, status);
+    private static Verdict checkStatus(
+            GateContext context, Masternode masternode, NodeStatus status) {
+        String network = MessageText.of(context.spec().chain().network());
+        NodeStatus other = reference(context, status);
         if (!status.network().equals(network)) {
-            return foreign(masternode, "network", status.network(), network);
+            return mismatch(masternode, "network", status.network(), network);
         }
-        if (!status.chain().genesisHash().equals(trial.network().genesis())) {
-            return foreign(
-                    masternode, "genesis", status.chain().genesisHash(), trial.network().genesis());
+        if (!status.chain().genesisHash().equals(context.network().genesis())) {
+            return mismatch(
+                    masternode,
+                    "genesis",
+                    status.chain().genesisHash(),
+                    context.network().genesis());
         }
         if (status.protocolVersion() != other.protocolVersion()) {
-            return foreign(
+            return mismatch(
                     masternode,
                     "protocol version",
                     Integer.toString(status.protocolVersion()),
                     Integer.toString(other.protocolVersion()));
         }
-        int inForce = rulesInForce(trial);
+        int inForce = rulesInForce(context);
         if (status.rules().known() < inForce) {
-            return Verdict.failForGood(
+            return Verdict.failPermanently(
                     "%s has halted: %s knows rule sets up to %d, and the chain follows rule set %d"
                             .formatted(
                                     masternode.name(),
-                                    trial.target().image(),
+                                    context.target().image(),
                                     status.rules().known(),
                                     inForce));
         }
-        if (!trial.target().mayReport(status.version())) {
+        if (!context.target().mayReport(status.version())) {
             return Verdict.fail(
                     "%s reports version %s, expected %s"
                             .formatted(
-                                    masternode.name(), status.version(), trial.target().version()));
+                                    masternode.name(),
+                                    status.version(),
+                                    context.target().version()));
         }
         return Verdict.pass();
     }
 
-    private static int rulesInForce(Trial trial) {
-        return trial.network().masternodes().stream()
-                .flatMap(one -> trial.network().answer(one).stream())
-                .filter(status -> status.chain().genesisHash().equals(trial.network().genesis()))
+    private static int rulesInForce(GateContext context) {
+        return context.network().masternodes().stream()
+                .flatMap(one -> context.network().statusOf(one).stream())
+                .filter(status -> status.chain().genesisHash().equals(context.network().genesis()))
                 .mapToInt(status -> status.rules().inForce())
                 .max()
                 .orElse(0);
     }
 
-    private static Verdict foreign(
+    private static Verdict mismatch(
             Masternode masternode, String what, String measured, String wanted) {
-        return Verdict.failForGood(
-                "%s reports %s %s, expected %s".formatted(masternode.name(), what, measured, wanted));
+        return Verdict.failPermanently(
+                "%s reports %s %s, expected %s"
+                        .formatted(masternode.name(), what, measured, wanted));
     }
 
     /** Returns the status whose protocol version this node must match, preferably of an unchecked masternode. */
-    private static NodeStatus reference(Trial trial, NodeStatus self) {
-        return trial
+    private static NodeStatus reference(GateContext context, NodeStatus self) {
+        return context
                 .network()
-                .masternodes(other -> trial.amongThemselves() == trial.isNew(other))
+                .masternodes(other -> context.comparesWithinWave() == context.isNew(other))
                 .stream()
-                .flatMap(other -> trial.network().answer(other).stream())
+                .flatMap(other -> context.network().statusOf(other).stream())
                 .findFirst()
                 .orElse(self);
     }

@@ -40,9 +40,9 @@ public sealed interface ContainerState {
     /**
      * The platform refuses to create the container, because of a quota or a policy.
      *
-     * @param words the platform's error message
+     * @param message the platform's error message
      */
-    record Refused(String words) implements ContainerState {}
+    record Refused(String message) implements ContainerState {}
 
     /** The reason of a container that crashes repeatedly. */
     String CRASH_LOOP = "CrashLoopBackOff";

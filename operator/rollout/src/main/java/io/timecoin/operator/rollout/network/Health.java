@@ -32,20 +32,20 @@ public sealed interface Health {
      *
      * @param answer a human-readable description, such as {@code GET /status answers HTTP 404}
      */
-    record Foreign(String answer) implements Health {}
+    record NotAMasternode(String answer) implements Health {}
 
     /** There was no process to poll. */
     record NotRunning() implements Health {}
 
-    /** Parses a response body; returns {@link Foreign} if it is not a node status. */
-    static Health ofAnswer(String json, Instant takenAt, String instance) {
+    /** Parses a response body; returns {@link NotAMasternode} if it is not a node status. */
+    static Health fromResponse(String json, Instant takenAt, String instance) {
         try {
             NodeStatus status = StatusCodec.parse(json);
             return status.nodeId().isEmpty()
-                    ? new Foreign("the response has no node ID")
+                    ? new NotAMasternode("the response has no node ID")
                     : new Answered(status, takenAt, instance);
         } catch (IllegalArgumentException e) {
-            return new Foreign(String.valueOf(e.getMessage()));
+            return new NotAMasternode(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -13,10 +13,10 @@ import java.util.Set;
  * @param instance its Pod or process, if any
  * @param ready the result of the platform's readiness probe
  * @param zone its failure domain, if known
- * @param alike IDs of the revisions that are equivalent for its pool, including the assigned one; switching between
+ * @param equivalentRevisions IDs of the revisions that are equivalent for its pool, including the assigned one; switching between
  *     them needs no restart
  * @param restart whether it must restart even though it runs the assigned revision
- * @param asleep whether it is hibernated individually
+ * @param hibernated whether it is hibernated individually
  */
 public record Masternode(
         String name,
@@ -28,11 +28,11 @@ public record Masternode(
         boolean ready,
         Optional<String> zone,
         Health health,
-        Set<String> alike,
+        Set<String> equivalentRevisions,
         boolean restart,
-        boolean asleep) {
+        boolean hibernated) {
     public Masternode {
-        alike = Set.copyOf(alike);
+        equivalentRevisions = Set.copyOf(equivalentRevisions);
     }
 
     /** Creates a masternode that is not hibernated. */
@@ -46,18 +46,38 @@ public record Masternode(
             boolean ready,
             Optional<String> zone,
             Health health,
-            Set<String> alike,
+            Set<String> equivalentRevisions,
             boolean restart) {
         this(
-                name, pool, tier, assigned, instance, container, ready, zone, health, alike,
-                restart, false);
+                name,
+                pool,
+                tier,
+                assigned,
+                instance,
+                container,
+                ready,
+                zone,
+                health,
+                equivalentRevisions,
+                restart,
+                false);
     }
 
     /** Returns a hibernated copy. */
-    Masternode sleeping() {
+    Masternode asHibernated() {
         return new Masternode(
-                name, pool, tier, assigned, instance, container, ready, zone, health, alike,
-                restart, true);
+                name,
+                pool,
+                tier,
+                assigned,
+                instance,
+                container,
+                ready,
+                zone,
+                health,
+                equivalentRevisions,
+                restart,
+                true);
     }
 
     /** Creates a masternode with no equivalent revisions and no requested restart. */
@@ -84,13 +104,14 @@ public record Masternode(
      * masternode, which gets its revision after it resumes.
      */
     public boolean isAssigned(String revision) {
-        return asleep
-                || (!restart && assigned.filter(stamped -> isAlike(stamped, revision)).isPresent());
+        return hibernated
+                || (!restart
+                        && assigned.filter(stamped -> isEquivalent(stamped, revision)).isPresent());
     }
 
     /** Whether its instance runs this revision or an equivalent one. */
     public boolean runs(String revision) {
-        return instance.filter(running -> isAlike(running.revision(), revision)).isPresent();
+        return instance.filter(running -> isEquivalent(running.revision(), revision)).isPresent();
     }
 
     /** Whether its instance runs a revision other than the assigned one, and so is being replaced. */
@@ -104,15 +125,16 @@ public record Masternode(
             case ContainerState.Running() ->
                     switch (health) {
                         case Health.Answered _, Health.Unreachable _ -> true;
-                        case Health.Foreign _, Health.NotRunning _ -> false;
+                        case Health.NotAMasternode _, Health.NotRunning _ -> false;
                     };
             case ContainerState.Waiting _, ContainerState.Stopped _, ContainerState.Refused _ ->
                     false;
         };
     }
 
-    private boolean isAlike(String one, String other) {
-        return one.equals(other) || (alike.contains(one) && alike.contains(other));
+    private boolean isEquivalent(String one, String other) {
+        return one.equals(other)
+                || (equivalentRevisions.contains(one) && equivalentRevisions.contains(other));
     }
 
     private Optional<Health.Answered> answerOf(Instance running) {
@@ -121,7 +143,10 @@ public record Masternode(
                     when answer.instance().equals(running.id())
                             && !answer.takenAt().isBefore(running.startedAt()) ->
                     Optional.of(answer);
-            case Health.Answered _, Health.Unreachable _, Health.Foreign _, Health.NotRunning _ ->
+            case Health.Answered _,
+                    Health.Unreachable _,
+                    Health.NotAMasternode _,
+                    Health.NotRunning _ ->
                     Optional.empty();
         };
     }

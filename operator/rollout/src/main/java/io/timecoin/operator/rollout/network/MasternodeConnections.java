@@ -58,7 +58,7 @@ public final class MasternodeConnections {
     }
 
     /** Returns the age of this masternode's newest connection to another own masternode. */
-    public Optional<Duration> youngestOf(String masternode) {
+    public Optional<Duration> newestConnectionAge(String masternode) {
         return of(masternode).values().stream()
                 .map(link -> link.peer().connectedFor())
                 .min(Duration::compareTo);
@@ -70,7 +70,7 @@ public final class MasternodeConnections {
     }
 
     /** Returns the number of external voters that this masternode reports as peers. */
-    public int countOutside(String masternode) {
+    public int countExternal(String masternode) {
         return Math.toIntExact(outside.getOrDefault(masternode, 0L));
     }
 

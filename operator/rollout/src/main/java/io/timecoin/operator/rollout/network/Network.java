@@ -25,26 +25,29 @@ import java.util.stream.Stream;
  */
 public final class Network {
     /** Every reconcile polls again, so a response this old comes from a stuck poller. */
-    private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(30);
+    private static final Duration STATUS_TTL = Duration.ofSeconds(30);
 
     private final Map<String, Masternode> masternodes = new LinkedHashMap<>();
     private final Map<String, NodeStatus> answers = new LinkedHashMap<>();
-    private final Map<String, Standing> standings = new LinkedHashMap<>();
+    private final Map<String, NodeLiveness> standings = new LinkedHashMap<>();
     private final Set<String> registered;
     private final Set<String> counted;
     private final ObservedSeats seats;
     private final Map<String, String> idByName = new LinkedHashMap<>();
-    private final List<Outsider> outsiders;
+    private final List<ExternalVoter> externalVoters;
     private final MasternodeConnections connections;
-    private final Activity activity;
-    private final SeenApprovals approvals;
+    private final SigningActivity activity;
+    private final ObservedApprovals approvals;
     private final String genesis;
     private final long chainAnswers;
     private final Optional<NodeStatus> head;
     private final Quorum quorum;
 
     private Network(
-            Observed observed, Set<String> registered, Optional<ChainStatus> known, Instant now) {
+            Observation observed,
+            Set<String> registered,
+            Optional<ChainStatus> known,
+            Instant now) {
         this.registered = Set.copyOf(registered);
         for (Masternode masternode : observed.masternodes()) {
             masternodes.put(masternode.name(), masternode);
@@ -55,30 +58,33 @@ public final class Network {
         genesis = mostCommonGenesis(answers.values());
         chainAnswers = chainAnswers().count();
         head = chainAnswers().max(Comparator.comparingLong(status -> status.chain().height()));
-        Map<String, String> nameById = namesById(observed.enrolment());
+        Map<String, String> nameById = namesById(observed.registrations());
         nameById.forEach((id, name) -> idByName.put(name, id));
         seats = new ObservedSeats(head, chainAnswers().toList(), nameById, known);
         counted =
                 registered.stream()
                         .filter(name -> !seats.isStandby(name))
                         .collect(toUnmodifiableSet());
-        outsiders =
+        externalVoters =
                 head.map(status -> status.consensus().members())
-                        .map(all -> Outsiders.of(all, nameById.keySet(), chainAnswers().toList()))
+                        .map(all ->
+                                ExternalVoters.of(all, nameById.keySet(), chainAnswers().toList()))
                         .orElse(List.of());
         connections =
                 new MasternodeConnections(
                         nameById,
-                        outsiders.stream().map(Outsider::nodeId).collect(Collectors.toSet()),
+                        externalVoters.stream()
+                                .map(ExternalVoter::nodeId)
+                                .collect(Collectors.toSet()),
                         answers);
-        activity = new Activity(answers.values(), isShared() && answers.size() == 1);
-        approvals = new SeenApprovals(answers.values());
+        activity = new SigningActivity(answers.values(), isShared() && answers.size() == 1);
+        approvals = new ObservedApprovals(answers.values());
         quorum = new Quorum(countMembers(known.map(ChainStatus::members).orElse(0)));
-        masternodes.forEach((name, masternode) -> standings.put(name, judge(masternode)));
+        masternodes.forEach((name, masternode) -> standings.put(name, classify(masternode)));
     }
 
     /** Builds the view for a network whose masternodes are all registered, without a stored chain status. */
-    public static Network of(Observed observed, Instant now) {
+    public static Network of(Observation observed, Instant now) {
         Set<String> all =
                 observed.masternodes().stream().map(Masternode::name).collect(toUnmodifiableSet());
         return of(observed, all, Optional.empty(), now);
@@ -91,14 +97,17 @@ public final class Network {
      * @param known the chain status from an earlier poll
      */
     public static Network of(
-            Observed observed, Set<String> registered, Optional<ChainStatus> known, Instant now) {
+            Observation observed,
+            Set<String> registered,
+            Optional<ChainStatus> known,
+            Instant now) {
         return new Network(observed, registered, known, now);
     }
 
     /** Maps node IDs to own masternode names, from the platform's keys and the IDs that the nodes report. */
-    private Map<String, String> namesById(Enrolment enrolment) {
+    private Map<String, String> namesById(RegistrationState registration) {
         Map<String, String> names = new LinkedHashMap<>();
-        enrolment.nodeIds().forEach((name, id) -> names.put(id, name));
+        registration.nodeIds().forEach((name, id) -> names.put(id, name));
         answers.forEach((name, status) -> names.put(status.nodeId(), name));
         return names;
     }
@@ -109,13 +118,13 @@ public final class Network {
     }
 
     /** Returns the voters of other owners. */
-    public List<Outsider> outsiders() {
-        return outsiders;
+    public List<ExternalVoter> externalVoters() {
+        return externalVoters;
     }
 
     /** Whether other owners have voters on this chain. */
     public boolean isShared() {
-        return !outsiders.isEmpty();
+        return !externalVoters.isEmpty();
     }
 
     /** Whether all voters of the chain belong to this network. */
@@ -124,7 +133,7 @@ public final class Network {
     }
 
     /** Whether it votes; a standby or a full node only follows the chain, and the quorum does not need it. */
-    public boolean isCounted(Masternode masternode) {
+    public boolean isVoter(Masternode masternode) {
         return counted.contains(masternode.name());
     }
 
@@ -145,7 +154,7 @@ public final class Network {
 
     /** How many own voters can support a motion, now or after their restart. */
     public int votesHeld() {
-        return seatsHeld() - count(Standing.DOWN) - count(Standing.ASLEEP);
+        return seatsHeld() - count(NodeLiveness.DOWN) - count(NodeLiveness.HIBERNATED);
     }
 
     /** The own standbys that are about to be seated, because the own voters are a quorum and seats are free. */
@@ -160,7 +169,7 @@ public final class Network {
         return seats;
     }
 
-    /** All own masternodes, in the order of {@link Observed}. */
+    /** All own masternodes, in the order of {@link Observation}. */
     public List<Masternode> masternodes() {
         return List.copyOf(masternodes.values());
     }
@@ -175,7 +184,7 @@ public final class Network {
     }
 
     /** Returns the masternode's status, if it responded. */
-    public Optional<NodeStatus> answer(Masternode masternode) {
+    public Optional<NodeStatus> statusOf(Masternode masternode) {
         return Optional.ofNullable(answers.get(masternode.name()));
     }
 
@@ -183,11 +192,11 @@ public final class Network {
         return connections;
     }
 
-    public Activity activity() {
+    public SigningActivity activity() {
         return activity;
     }
 
-    public SeenApprovals approvals() {
+    public ObservedApprovals approvals() {
         return approvals;
     }
 
@@ -195,12 +204,12 @@ public final class Network {
         return quorum;
     }
 
-    public Standing standing(Masternode masternode) {
-        return standings.getOrDefault(masternode.name(), Standing.DOWN);
+    public NodeLiveness liveness(Masternode masternode) {
+        return standings.getOrDefault(masternode.name(), NodeLiveness.DOWN);
     }
 
     public boolean isLive(Masternode masternode) {
-        return standing(masternode) == Standing.LIVE;
+        return liveness(masternode) == NodeLiveness.LIVE;
     }
 
     /**
@@ -208,11 +217,11 @@ public final class Network {
      * if a quorum of others is known to be live.
      */
     public boolean isFreeToReplace(Masternode masternode) {
-        if (!isCounted(masternode)) {
+        if (!isVoter(masternode)) {
             return true;
         }
-        return switch (standing(masternode)) {
-            case RESTARTING, IMPAIRED, ASLEEP, DOWN -> true;
+        return switch (liveness(masternode)) {
+            case RESTARTING, IMPAIRED, HIBERNATED, DOWN -> true;
             case UNKNOWN -> live() >= quorum.votes();
             case LIVE -> false;
         };
@@ -220,27 +229,27 @@ public final class Network {
 
     /** Returns why a masternode is delaying its shutdown while it keeps signing, as a sentence fragment. */
     public Optional<String> waitsToStop(Masternode masternode) {
-        return answer(masternode).flatMap(NodeStatus::waitsToStop);
+        return statusOf(masternode).flatMap(NodeStatus::waitsToStop);
     }
 
     /** Whether its process is running but does not contribute to the chain; it may also ignore a shutdown request. */
-    public boolean hangs(Masternode masternode) {
+    public boolean isUnresponsive(Masternode masternode) {
         return masternode.container() instanceof ContainerState.Running
                 && waitsToStop(masternode).isEmpty()
-                && switch (standing(masternode)) {
+                && switch (liveness(masternode)) {
                     case IMPAIRED, DOWN -> true;
-                    case LIVE, UNKNOWN, RESTARTING, ASLEEP -> false;
+                    case LIVE, UNKNOWN, RESTARTING, HIBERNATED -> false;
                 };
     }
 
     /** Returns how many voters of all owners are known to be live. */
     public int live() {
-        return count(Standing.LIVE) + liveOutsiders();
+        return count(NodeLiveness.LIVE) + liveExternalVoters();
     }
 
     /** Counts the own voters in this state. */
-    public int count(Standing standing) {
-        return masternodes(one -> isCounted(one) && standing(one) == standing).size();
+    public int count(NodeLiveness liveness) {
+        return masternodes(one -> isVoter(one) && liveness(one) == liveness).size();
     }
 
     /**
@@ -248,45 +257,45 @@ public final class Network {
      * still signs.
      */
     public boolean lacksQuorum() {
-        int own = count(Standing.LIVE) + count(Standing.UNKNOWN) + leaving();
-        return own + perhapsLiveOutsiders() < quorum.votes();
+        int own = count(NodeLiveness.LIVE) + count(NodeLiveness.UNKNOWN) + terminatingSigners();
+        return own + possiblyLiveExternalVoters() < quorum.votes();
     }
 
     /** Counts the own terminating voters that still sign: they delay their shutdown, or have not been signaled. */
-    public int leaving() {
-        return masternodes(one -> isCounted(one) && signsOnItsWayOut(one)).size();
+    public int terminatingSigners() {
+        return masternodes(one -> isVoter(one) && signsWhileTerminating(one)).size();
     }
 
-    private boolean signsOnItsWayOut(Masternode masternode) {
-        return switch (standing(masternode)) {
+    private boolean signsWhileTerminating(Masternode masternode) {
+        return switch (liveness(masternode)) {
             case RESTARTING, DOWN ->
                     waitsToStop(masternode).isPresent()
-                            || answer(masternode)
+                            || statusOf(masternode)
                                     .filter(status ->
-                                            judgeAnswer(masternode, status) == Standing.LIVE)
+                                            classifyStatus(masternode, status) == NodeLiveness.LIVE)
                                     .isPresent();
-            case LIVE, UNKNOWN, IMPAIRED, ASLEEP -> false;
+            case LIVE, UNKNOWN, IMPAIRED, HIBERNATED -> false;
         };
     }
 
     /** Whether the chain would lack a quorum even with all own voters live, because external voters are down. */
-    public boolean lacksOthers() {
-        return isShared() && counted.size() + perhapsLiveOutsiders() < quorum.votes();
+    public boolean lacksExternalVoters() {
+        return isShared() && counted.size() + possiblyLiveExternalVoters() < quorum.votes();
     }
 
     /** Whether enough voters are observed that the rest cannot decide a block on their own. */
     public boolean isSeenByEnough() {
-        return quorum.members() - chainAnswers - liveOutsiders() < quorum.votes();
+        return quorum.members() - chainAnswers - liveExternalVoters() < quorum.votes();
     }
 
-    private int liveOutsiders() {
-        return (int) outsiders.stream().filter(Outsider::live).count();
+    private int liveExternalVoters() {
+        return (int) externalVoters.stream().filter(ExternalVoter::live).count();
     }
 
     /** Only a synced node knows which external voters are live; without one, all of them may be. */
-    private int perhapsLiveOutsiders() {
+    private int possiblyLiveExternalVoters() {
         boolean isSeen = chainAnswers().anyMatch(NodeStatus::synced);
-        return isSeen ? liveOutsiders() : Math.max(0, quorum.members() - counted.size());
+        return isSeen ? liveExternalVoters() : Math.max(0, quorum.members() - counted.size());
     }
 
     /** Returns how many own nodes on this chain responded. */
@@ -326,7 +335,7 @@ public final class Network {
 
     private static boolean isStale(Health health, Instant now) {
         return health instanceof Health.Answered answer
-                && answer.takenAt().plus(ANSWER_LIFETIME).isBefore(now);
+                && answer.takenAt().plus(STATUS_TTL).isBefore(now);
     }
 
     /** In a tie, the first one wins. */
@@ -353,40 +362,40 @@ public final class Network {
         return knownMembers > 0 ? knownMembers : Math.max(1, own);
     }
 
-    private Standing judge(Masternode masternode) {
-        if (masternode.asleep()) {
-            return Standing.ASLEEP;
+    private NodeLiveness classify(Masternode masternode) {
+        if (masternode.hibernated()) {
+            return NodeLiveness.HIBERNATED;
         }
         boolean isThere = masternode.mayBeRunning() || waitsToStop(masternode).isPresent();
         if (masternode.instance().isEmpty() || !isThere) {
-            return Standing.DOWN;
+            return NodeLiveness.DOWN;
         }
         if (masternode.isChanging()) {
-            return Standing.RESTARTING;
+            return NodeLiveness.RESTARTING;
         }
-        return answer(masternode)
-                .map(status -> judgeAnswer(masternode, status))
-                .orElseGet(() -> judgeSilence(masternode));
+        return statusOf(masternode)
+                .map(status -> classifyStatus(masternode, status))
+                .orElseGet(() -> classifyUnresponsive(masternode));
     }
 
     /**
      * A masternode needs q − 1 peers to decide a block. If fewer are available it is not at fault, and the live count
      * shows the lost quorum. On a shared chain it may reach only some voters, which relay its votes.
      */
-    private Standing judgeAnswer(Masternode masternode, NodeStatus status) {
+    private NodeLiveness classifyStatus(Masternode masternode, NodeStatus status) {
         long needed = Math.min(quorum.votes() - 1, chainAnswers - 1);
         int held =
                 connections.countOf(masternode.name())
-                        + connections.countOutside(masternode.name());
+                        + connections.countExternal(masternode.name());
         boolean together = held >= (isShared() ? Math.max(1, needed) : needed);
         boolean sameChain = status.chain().genesisHash().equals(genesis);
-        return status.synced() && together && sameChain ? Standing.LIVE : Standing.IMPAIRED;
+        return status.synced() && together && sameChain ? NodeLiveness.LIVE : NodeLiveness.IMPAIRED;
     }
 
     /** Only another node's status can distinguish a dead masternode from one that the operator cannot reach. */
-    private Standing judgeSilence(Masternode masternode) {
+    private NodeLiveness classifyUnresponsive(Masternode masternode) {
         return answers.isEmpty() || connections.isSeen(masternode.name())
-                ? Standing.UNKNOWN
-                : Standing.DOWN;
+                ? NodeLiveness.UNKNOWN
+                : NodeLiveness.DOWN;
     }
 }

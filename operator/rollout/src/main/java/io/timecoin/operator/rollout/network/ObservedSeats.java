@@ -47,10 +47,10 @@ public final class ObservedSeats {
         ownStandbys =
                 ids.flatMap(id -> Stream.ofNullable(nameById.get(id)))
                         .collect(Collectors.toUnmodifiableSet());
-        answers.forEach(this::note);
+        answers.forEach(this::addReports);
     }
 
-    private void note(NodeStatus witness) {
+    private void addReports(NodeStatus witness) {
         for (Seats.Standby seen : witness.seats().standbys()) {
             if (seen.nodeId().equals(witness.nodeId())) {
                 if (witness.synced()) {

@@ -18,12 +18,12 @@ public record Quorum(int members) {
     }
 
     /** Returns n − q, the number of voters that may be down without halting the chain. */
-    public int spare() {
+    public int faultTolerance() {
         return members - votes();
     }
 
     /** Returns how many own voters must stay up; none if the other owners' voters are a quorum. */
-    public int leastOf(int own) {
-        return Math.max(0, own - spare());
+    public int minAvailable(int own) {
+        return Math.max(0, own - faultTolerance());
     }
 }

@@ -57,7 +57,7 @@ public record Revision(String id, String image, String version) {
     }
 
     /** Whether both specs are equivalent for a pool, so that none of its masternodes restarts. */
-    public static boolean isAlike(TimeNetworkSpec one, TimeNetworkSpec other, String pool) {
+    public static boolean isEquivalent(TimeNetworkSpec one, TimeNetworkSpec other, String pool) {
         return partsOf(one, known -> known.name().equals(pool))
                 .equals(partsOf(other, known -> known.name().equals(pool)));
     }

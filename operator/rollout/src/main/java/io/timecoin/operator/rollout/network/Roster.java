@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Groups the masternodes by comparing the chain's registrations with the spec.
  *
- * @param counted registered masternodes, with or without a seat; rollouts and gates cover them
+ * @param registered registered masternodes, with or without a seat; rollouts and gates cover them
  * @param following unregistered nodes that follow the chain: RPC-only nodes, and any node of a joined chain; rollouts
  *     and gates cover them too
  * @param joining masternodes that are in the spec but not registered yet
@@ -24,14 +24,14 @@ import java.util.stream.Stream;
  * @param isKnown whether a node reported the registrations; otherwise they are derived from the stored status
  */
 public record Roster(
-        List<Masternode> counted,
+        List<Masternode> registered,
         List<Masternode> following,
         List<Masternode> joining,
         List<Masternode> leaving,
         List<Masternode> gone,
         boolean isKnown) {
     public Roster {
-        counted = List.copyOf(counted);
+        registered = List.copyOf(registered);
         following = List.copyOf(following);
         joining = List.copyOf(joining);
         leaving = List.copyOf(leaving);
@@ -40,7 +40,7 @@ public record Roster(
 
     /** Groups the observed masternodes. */
     public static Roster of(
-            TimeNetworkSpec spec, Observed observed, TimeNetworkStatus previous, Instant now) {
+            TimeNetworkSpec spec, Observation observed, TimeNetworkStatus previous, Instant now) {
         List<Masternode> all = observed.masternodes();
         Set<String> members = members(observed, now);
         boolean joins = spec.chain().join() != null;
@@ -50,14 +50,14 @@ public record Roster(
         Predicate<Masternode> isThere =
                 one -> one.assigned().isPresent() || one.instance().isPresent();
         Predicate<Masternode> mayCount = one -> one.tier() != Tier.NONE;
-        boolean isFixed = !observed.enrolment().isPossible();
+        boolean isFixed = !observed.registrations().isPossible();
         Predicate<Masternode> isMember =
                 members.isEmpty()
                         ? one ->
                                 !(joins && isFirst)
-                                        && countedBefore(one, isWanted.test(one), previous)
+                                        && wasRegistered(one, isWanted.test(one), previous)
                         : one ->
-                                observed.enrolment()
+                                observed.registrations()
                                         .nodeId(one)
                                         .filter(members::contains)
                                         .isPresent();
@@ -72,11 +72,11 @@ public record Roster(
                         .and(one -> joins || !mayCount.test(one))
                         .and(one -> isFirst || isThere.test(one));
         return new Roster(
-                those(all, counts),
-                those(all, follows),
-                those(all, isWanted.and(counts.negate()).and(mayCount.or(follows.negate()))),
-                isFixed ? List.of() : those(all, counts.and(isWanted.negate())),
-                those(all, isThere.and(isKept.negate())),
+                matching(all, counts),
+                matching(all, follows),
+                matching(all, isWanted.and(counts.negate()).and(mayCount.or(follows.negate()))),
+                isFixed ? List.of() : matching(all, counts.and(isWanted.negate())),
+                matching(all, isThere.and(isKept.negate())),
                 !members.isEmpty());
     }
 
@@ -97,7 +97,8 @@ public record Roster(
                                                         .and(one -> one.assigned().isPresent())))
                         .distinct()
                         .toList();
-        return new Roster(counted, fullNodes, those(joining, joins), counted, gone, isKnown);
+        return new Roster(
+                registered, fullNodes, matching(joining, joins), registered, gone, isKnown);
     }
 
     /** Whether a pool of the spec has this masternode. */
@@ -107,16 +108,16 @@ public record Roster(
 
     /** Returns all masternodes that exist or are in the spec. */
     public List<Masternode> all() {
-        return Stream.of(counted, following, joining, gone)
+        return Stream.of(registered, following, joining, gone)
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
     }
 
     /** Returns the masternodes that rollouts and gates cover, in observation order. */
-    public List<Masternode> rolled(Observed observed) {
-        return those(
-                observed.masternodes(), one -> counted.contains(one) || following.contains(one));
+    public List<Masternode> rolloutTargets(Observation observed) {
+        return matching(
+                observed.masternodes(), one -> registered.contains(one) || following.contains(one));
     }
 
     /** Returns the roster after this masternode's next step: registration, deregistration or removal. */
@@ -125,7 +126,7 @@ public record Roster(
         boolean joins = joining.contains(changed);
         boolean votes = changed.tier() != Tier.NONE;
         return new Roster(
-                joins && votes ? with(counted, changed) : without(counted, changed),
+                joins && votes ? with(registered, changed) : without(registered, changed),
                 joins && !votes ? with(following, changed) : following,
                 without(joining, changed),
                 without(leaving, changed),
@@ -138,18 +139,18 @@ public record Roster(
     }
 
     private static List<Masternode> without(List<Masternode> all, Masternode changed) {
-        return those(all, one -> !one.equals(changed));
+        return matching(all, one -> !one.equals(changed));
     }
 
     /** Returns the registered node IDs, according to the node with the highest head. */
-    private static Set<String> members(Observed observed, Instant now) {
+    private static Set<String> members(Observation observed, Instant now) {
         return Network.of(observed, now).head().stream()
                 .flatMap(ObservedSeats::registeredIds)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** At the first start the genesis has all masternodes; later a new one appears in the status before it starts. */
-    private static boolean countedBefore(
+    private static boolean wasRegistered(
             Masternode masternode, boolean wanted, TimeNetworkStatus previous) {
         if (previous.stable() == null) {
             return wanted || masternode.assigned().isPresent();
@@ -157,12 +158,12 @@ public record Roster(
         boolean scaled =
                 Optional.ofNullable(previous.scaling())
                         .filter(scaling -> scaling.masternode().equals(masternode.name()))
-                        .filter(Roster::isOutside)
+                        .filter(Roster::isUnregistered)
                         .isPresent();
         return masternode.assigned().isPresent() && !scaled;
     }
 
-    private static boolean isOutside(ScalingStatus scaling) {
+    private static boolean isUnregistered(ScalingStatus scaling) {
         return switch (scaling.step()) {
             case SYNCING, JOINING, REMOVING -> true;
             case LEAVING -> false;
@@ -176,7 +177,8 @@ public record Roster(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static List<Masternode> those(List<Masternode> all, Predicate<Masternode> condition) {
+    private static List<Masternode> matching(
+            List<Masternode> all, Predicate<Masternode> condition) {
         return all.stream().filter(condition).toList();
     }
 }

@@ -21,7 +21,7 @@ public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
     public static Canaries of(Network network, String target) {
         List<Masternode> changing =
                 network.masternodes(one -> !one.isAssigned(target) || wasRestartedFor(one, target));
-        List<Masternode> voters = changing.stream().filter(network::isCounted).toList();
+        List<Masternode> voters = changing.stream().filter(network::isVoter).toList();
         List<Masternode> counted = voters.isEmpty() ? changing : voters;
         return new Canaries(
                 counted.stream().filter(one -> one.isAssigned(target)).toList(),
@@ -30,7 +30,7 @@ public record Canaries(List<Masternode> upgraded, List<Masternode> left) {
 
     /** Whether a node runs exactly this revision, rather than an equivalent one. */
     public static boolean wasRestartedFor(Masternode masternode, String target) {
-        return !masternode.asleep()
+        return !masternode.hibernated()
                 && masternode.isAssigned(target)
                 && masternode
                         .instance()

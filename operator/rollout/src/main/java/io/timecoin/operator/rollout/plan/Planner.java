@@ -41,7 +41,8 @@ public final class Planner {
     private Planner(Network network, WaveLimits limits) {
         this.quorum = network.quorum();
         this.own = network.masternodes().size();
-        this.rpcNodes = network.masternodes(one -> one.tier() == Tier.NONE && !one.asleep()).size();
+        this.rpcNodes =
+                network.masternodes(one -> one.tier() == Tier.NONE && !one.hibernated()).size();
         this.limits = limits;
     }
 
@@ -107,7 +108,7 @@ public final class Planner {
             wave.addAll(take(charged, width(budget, missing)));
             waves.add(List.copyOf(wave));
             missing -= (int) wave.stream().filter(candidates::contains).count();
-            budget = Math.max(1, quorum.spare());
+            budget = Math.max(1, quorum.faultTolerance());
             rpcBudget = rpcNodes;
             wave.clear();
         } while (!charged.isEmpty() || !serving.isEmpty());

@@ -38,7 +38,7 @@ public record WaveLimits(
     /** Whether {@code maxUnavailable} exceeds the fault tolerance, so that the width is clamped. */
     public boolean exceeds(Quorum quorum, int own) {
         return !(maxUnavailable instanceof MaxUnavailable.Quorum)
-                && maxUnavailable.limit(own) > quorum.spare();
+                && maxUnavailable.limit(own) > quorum.faultTolerance();
     }
 
     /**
@@ -51,7 +51,7 @@ public record WaveLimits(
         if (budget < 1) {
             return 0;
         }
-        int kept = reserve.orElse(quorum.spare() < SPARE_WITH_RESERVE ? 0 : 1);
+        int kept = reserve.orElse(quorum.faultTolerance() < SPARE_WITH_RESERVE ? 0 : 1);
         int widest = Math.max(1, budget - kept);
         return switch (strategy) {
             case PARALLEL -> Math.min(maxUnavailable.limit(own), widest);

@@ -4,9 +4,9 @@ import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Outsider;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.Comparator;
 import java.util.List;
@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Lists the voters of all owners in {@code status.chain}. */
 final class ChainMembers {
     /** Larger chains list only the voters with a problem, so that the status stays readable and small. */
-    private static final int LISTED = 60;
+    private static final int FULL_LIST_LIMIT = 60;
 
     /** The hard limit on entries, about 20 kB. */
-    private static final int MOST = 100;
+    private static final int MAX_ENTRIES = 100;
 
     /** An observed voter, before its version is compared with the newest one. */
-    private record Seen(
+    private record ObservedVoter(
             String nodeId,
             String name,
             boolean here,
@@ -35,7 +35,7 @@ final class ChainMembers {
             return version.filter(text -> Character.isDigit(text.charAt(0))).map(Version::parse);
         }
 
-        ChainMemberStatus line(Optional<Version> newest) {
+        ChainMemberStatus toStatus(Optional<Version> newest) {
             return new ChainMemberStatus(
                     nodeId,
                     name,
@@ -74,21 +74,21 @@ final class ChainMembers {
                                     known.rules())
                             .withSeats(known.registered(), known.seats());
         }
-        List<Seen> all =
+        List<ObservedVoter> all =
                 Stream.concat(
-                                network.masternodes(network::isCounted).stream()
+                                network.masternodes(network::isVoter).stream()
                                         .flatMap(one -> own(network, one).stream()),
-                                network.outsiders().stream().map(ChainMembers::other))
+                                network.externalVoters().stream().map(ChainMembers::other))
                         .toList();
         Optional<Version> newest =
                 all.stream().flatMap(one -> one.parsed().stream()).max(Comparator.naturalOrder());
-        List<ChainMemberStatus> lines = all.stream().map(one -> one.line(newest)).toList();
+        List<ChainMemberStatus> lines = all.stream().map(one -> one.toStatus(newest)).toList();
         return chain.withMasternodes(
                         network.live(),
                         (int) lines.stream().filter(ChainMemberStatus::outdated).count(),
                         lines.stream()
-                                .filter(line -> lines.size() <= LISTED || !isFine(line))
-                                .limit(MOST)
+                                .filter(line -> lines.size() <= FULL_LIST_LIMIT || !isHealthy(line))
+                                .limit(MAX_ENTRIES)
                                 .toList(),
                         rules(network, all))
                 .withSeats(
@@ -97,10 +97,10 @@ final class ChainMembers {
     }
 
     /** Uses the node with the newest rule sets, because older releases do not know of upcoming ones. */
-    private static RulesStatus rules(Network network, List<Seen> all) {
+    private static RulesStatus rules(Network network, List<ObservedVoter> all) {
         NodeStatus.Rules rules =
                 network.masternodes().stream()
-                        .flatMap(one -> network.answer(one).stream())
+                        .flatMap(one -> network.statusOf(one).stream())
                         .map(NodeStatus::rules)
                         .max(
                                 Comparator.comparingInt(NodeStatus.Rules::inForce)
@@ -111,20 +111,20 @@ final class ChainMembers {
                 rules.known() > rules.inForce() ? rules.inForce() + 1 : null,
                 all.stream()
                         .filter(one -> rules.waitingFor().contains(one.nodeId()))
-                        .limit(MOST)
+                        .limit(MAX_ENTRIES)
                         .map(one -> "%s (%.8s)".formatted(one.name(), one.nodeId()))
                         .toList());
     }
 
-    private static boolean isFine(ChainMemberStatus line) {
+    private static boolean isHealthy(ChainMemberStatus line) {
         return line.live() && !line.outdated() && line.waitsToStop() == null;
     }
 
-    private static Optional<Seen> own(Network network, Masternode masternode) {
-        Optional<NodeStatus> answer = network.answer(masternode);
+    private static Optional<ObservedVoter> own(Network network, Masternode masternode) {
+        Optional<NodeStatus> answer = network.statusOf(masternode);
         return network.nodeId(masternode)
                 .map(id ->
-                        new Seen(
+                        new ObservedVoter(
                                 id,
                                 masternode.name(),
                                 true,
@@ -133,8 +133,8 @@ final class ChainMembers {
                                 network.waitsToStop(masternode)));
     }
 
-    private static Seen other(Outsider other) {
-        return new Seen(
+    private static ObservedVoter other(ExternalVoter other) {
+        return new ObservedVoter(
                 other.nodeId(),
                 other.name(),
                 false,

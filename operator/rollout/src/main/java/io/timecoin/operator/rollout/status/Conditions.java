@@ -9,23 +9,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the conditions of one status. */
 final class Conditions {
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<ConditionResult> findings = new ArrayList<>();
 
     void yes(ConditionType type, ConditionReason reason, String message) {
-        findings.add(new Finding(type.text(), true, reason.text(), message));
+        findings.add(new ConditionResult(type.text(), true, reason.text(), message));
     }
 
     void no(ConditionType type, ConditionReason reason, String message) {
-        findings.add(new Finding(type.text(), false, reason.text(), message));
+        findings.add(new ConditionResult(type.text(), false, reason.text(), message));
     }
 
     void unknown(ConditionType type, ConditionReason reason, String message) {
-        findings.add(new Finding(type.text(), "Unknown", reason.text(), message));
+        findings.add(new ConditionResult(type.text(), "Unknown", reason.text(), message));
     }
 
     List<Condition> list(TimeNetworkStatus previous, @Nullable Long generation, Instant now) {
         return findings.stream()
-                .map(finding -> finding.condition(previous, generation, now))
+                .map(result -> result.condition(previous, generation, now))
                 .toList();
     }
 }

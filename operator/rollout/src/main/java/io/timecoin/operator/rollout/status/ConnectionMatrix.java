@@ -15,15 +15,15 @@ import java.util.Optional;
  */
 record ConnectionMatrix(ConnectionCounts counts, List<String> missing) {
     /** The most pairs that the status lists, which limits it to a few kilobytes. */
-    private static final int LISTED = 100;
+    private static final int MAX_LISTED = 100;
 
     static ConnectionMatrix of(Network network) {
-        List<Masternode> all = network.masternodes(one -> !one.asleep());
+        List<Masternode> all = network.masternodes(one -> !one.hibernated());
         List<String> missing = new ArrayList<>();
         int duplicate = 0;
         for (int i = 0; i < all.size(); i++) {
             for (int j = i + 1; j < all.size(); j++) {
-                int held = held(network, all.get(i), all.get(j));
+                int held = connectionCount(network, all.get(i), all.get(j));
                 if (held == 0) {
                     missing.add(all.get(i).name() + " with " + all.get(j).name());
                 } else {
@@ -39,7 +39,7 @@ record ConnectionMatrix(ConnectionCounts counts, List<String> missing) {
                         established,
                         duplicate,
                         established + "/" + expected,
-                        missing.stream().limit(LISTED).toList()),
+                        missing.stream().limit(MAX_LISTED).toList()),
                 missing);
     }
 
@@ -47,9 +47,9 @@ record ConnectionMatrix(ConnectionCounts counts, List<String> missing) {
         return missing.isEmpty() && counts.duplicate() == 0;
     }
 
-    private static int held(Network network, Masternode one, Masternode other) {
-        boolean oneAnswers = network.answer(one).isPresent();
-        boolean otherAnswers = network.answer(other).isPresent();
+    private static int connectionCount(Network network, Masternode one, Masternode other) {
+        boolean oneAnswers = network.statusOf(one).isPresent();
+        boolean otherAnswers = network.statusOf(other).isPresent();
         int there = count(network, one, other);
         int back = count(network, other, one);
         if (oneAnswers && otherAnswers) {

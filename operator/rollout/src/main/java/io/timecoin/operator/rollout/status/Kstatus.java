@@ -25,7 +25,7 @@ public final class Kstatus {
                     "PredecessorGoing");
 
     /** Reasons for which a rollout or scaling stays unfinished without manual action. */
-    private static final Set<String> DEAD_ENDS =
+    private static final Set<String> STALLED_REASONS =
             Stream.of(
                             ConditionReason.ROLLED_BACK,
                             ConditionReason.FAILED,
@@ -47,10 +47,10 @@ public final class Kstatus {
             TimeNetworkStatus status, TimeNetworkStatus previous, Instant now) {
         Optional<Condition> summary =
                 stalled(status)
-                        .map(cause -> finding(STALLED, cause))
-                        .or(() -> reconciling(status).map(cause -> finding(RECONCILING, cause)))
-                        .map(finding ->
-                                finding.condition(previous, status.observedGeneration(), now));
+                        .map(cause -> summaryOf(STALLED, cause))
+                        .or(() -> reconciling(status).map(cause -> summaryOf(RECONCILING, cause)))
+                        .map(result ->
+                                result.condition(previous, status.observedGeneration(), now));
         Stream<Condition> others = status.conditions().stream().filter(one -> !isSummary(one));
         return status.toBuilder()
                 .conditions(Stream.concat(others, summary.stream()).toList())
@@ -67,7 +67,7 @@ public final class Kstatus {
                 .filter(degraded -> isTrue(degraded) && !TOLERATED.contains(degraded.getReason()))
                 .or(() ->
                         unfinished(status)
-                                .filter(one -> DEAD_ENDS.contains(one.getReason()))
+                                .filter(one -> STALLED_REASONS.contains(one.getReason()))
                                 .findFirst());
     }
 
@@ -86,8 +86,8 @@ public final class Kstatus {
                 .filter(one -> !isTrue(one));
     }
 
-    private static Finding finding(String type, Condition cause) {
-        return new Finding(type, true, cause.getReason(), cause.getMessage());
+    private static ConditionResult summaryOf(String type, Condition cause) {
+        return new ConditionResult(type, true, cause.getReason(), cause.getMessage());
     }
 
     private static Optional<Condition> find(TimeNetworkStatus status, ConditionType type) {

@@ -12,11 +12,11 @@ public final class MemberStates {
 
     /** Returns the masternode's state; empty while it does not respond. */
     public static Optional<MemberState> of(Network network, Masternode masternode) {
-        return network.answer(masternode).map(status -> of(network, status));
+        return network.statusOf(masternode).map(status -> of(network, status));
     }
 
     /** The state as a table shows it. */
-    public static String words(MemberState state) {
+    public static String describe(MemberState state) {
         return switch (state) {
             case READY -> "ready";
             case SYNCING -> "syncing";

@@ -2,13 +2,13 @@ package io.timecoin.operator.rollout.status;
 
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Outsider;
-import io.timecoin.operator.rollout.network.SeenApprovals;
-import io.timecoin.operator.rollout.network.Standing;
-import io.timecoin.operator.rollout.text.Words;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.network.ObservedApprovals;
+import io.timecoin.operator.rollout.text.MessageText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Builds {@code status.members}, and finds masternodes that are silent, halted or not approving payments. */
 final class Members {
     /** Larger networks list only the masternodes with a problem, so that the status stays readable and small. */
-    private static final int LISTED = 60;
+    private static final int FULL_LIST_LIMIT = 60;
 
     /** After this many blocks without a signature, a live masternode counts as silent rather than slow. */
     private static final int SILENT_BLOCKS = 10;
@@ -25,9 +25,11 @@ final class Members {
 
     /** Returns the entries of {@code status.members}. */
     static List<MemberStatus> of(Network network, String revision, Duration interval) {
-        boolean all = network.masternodes().size() <= LISTED;
-        return network.masternodes(one -> all || !isFine(network, one, revision, interval)).stream()
-                .map(one -> line(network, one))
+        boolean all = network.masternodes().size() <= FULL_LIST_LIMIT;
+        return network
+                .masternodes(one -> all || !isHealthy(network, one, revision, interval))
+                .stream()
+                .map(one -> toStatus(network, one))
                 .toList();
     }
 
@@ -47,8 +49,8 @@ final class Members {
     /** Whether too few voters approve payments, even if all that the operator cannot poll do. */
     static boolean lackApprovers(Network network) {
         long notAsked =
-                network.count(Standing.UNKNOWN)
-                        + network.outsiders().stream().filter(Outsider::live).count();
+                network.count(NodeLiveness.UNKNOWN)
+                        + network.externalVoters().stream().filter(ExternalVoter::live).count();
         return approving(network) + notAsked < network.quorum().votes();
     }
 
@@ -57,7 +59,7 @@ final class Members {
         return network.masternodes().stream()
                 .flatMap(one ->
                         network
-                                .answer(one)
+                                .statusOf(one)
                                 .flatMap(NodeStatus::halted)
                                 .map(why -> one.name() + " has halted: " + why)
                                 .stream())
@@ -67,7 +69,7 @@ final class Members {
     /** Returns the peers whose connections keep dropping. Counts are omitted: each would change the status. */
     static List<String> flapping(Network network) {
         return network.masternodes().stream()
-                .flatMap(one -> network.answer(one).stream())
+                .flatMap(one -> network.statusOf(one).stream())
                 .flatMap(status -> status.flappingPeers().stream())
                 .map(peer ->
                         peer.name().isEmpty()
@@ -79,13 +81,13 @@ final class Members {
     }
 
     /** Describes how many voters approve payments, and why the others do not. */
-    static String approvers(Network network) {
+    static String describeApprovers(Network network) {
         List<String> others =
-                network.masternodes(network::isCounted).stream()
+                network.masternodes(network::isVoter).stream()
                         .flatMap(one ->
                                 network
-                                        .answer(one)
-                                        .flatMap(answer -> obstacle(network, answer))
+                                        .statusOf(one)
+                                        .flatMap(answer -> notApprovingReason(network, answer))
                                         .stream()
                                         .map(reason -> one.name() + " " + reason))
                         .toList();
@@ -94,29 +96,29 @@ final class Members {
                         approving(network),
                         network.quorum().members(),
                         network.quorum().votes(),
-                        Words.few(others));
+                        MessageText.abbreviate(others));
     }
 
     private static long approving(Network network) {
-        return network.masternodes(network::isCounted).stream()
-                .flatMap(one -> network.answer(one).stream())
-                .filter(answer -> obstacle(network, answer).isEmpty())
+        return network.masternodes(network::isVoter).stream()
+                .flatMap(one -> network.statusOf(one).stream())
+                .filter(answer -> notApprovingReason(network, answer).isEmpty())
                 .count();
     }
 
     /** Returns why a masternode approves no payments, from its own report or from missing probes. */
-    private static Optional<String> obstacle(Network network, NodeStatus answer) {
+    private static Optional<String> notApprovingReason(Network network, NodeStatus answer) {
         if (!answer.payments().approves()) {
             return Optional.of(answer.payments().reason());
         }
         return network.approvals().isOverdue(answer)
                 ? Optional.of(
                         "was not seen to approve the probe for "
-                                + Words.of(SeenApprovals.PROBE_TIMEOUT))
+                                + MessageText.of(ObservedApprovals.PROBE_TIMEOUT))
                 : Optional.empty();
     }
 
-    private static boolean isFine(
+    private static boolean isHealthy(
             Network network, Masternode masternode, String revision, Duration interval) {
         return network.isLive(masternode)
                 && masternode.ready()
@@ -127,7 +129,7 @@ final class Members {
     /** A restart clears a node's record of signatures, so both the masternode and a witness need enough uptime. */
     private static boolean isSilent(Network network, Masternode masternode, Duration interval) {
         Duration enough = interval.multipliedBy(SILENT_BLOCKS + 1L);
-        return network.isCounted(masternode)
+        return network.isVoter(masternode)
                 && hasRunFor(network, masternode, enough)
                 && network.masternodes(other -> !other.equals(masternode)).stream()
                         .anyMatch(other -> hasRunFor(network, other, enough))
@@ -135,19 +137,19 @@ final class Members {
     }
 
     private static boolean hasRunFor(Network network, Masternode masternode, Duration time) {
-        return network.answer(masternode)
+        return network.statusOf(masternode)
                 .filter(answer -> answer.uptime().compareTo(time) > 0)
                 .isPresent();
     }
 
     private static long lastSigned(Network network, Masternode masternode) {
-        return network.answer(masternode)
+        return network.statusOf(masternode)
                 .map(status -> network.activity().lastSigned(status.nodeId()))
                 .orElse(0L);
     }
 
-    private static MemberStatus line(Network network, Masternode masternode) {
-        Optional<NodeStatus> status = network.answer(masternode);
+    private static MemberStatus toStatus(Network network, Masternode masternode) {
+        Optional<NodeStatus> status = network.statusOf(masternode);
         return new MemberStatus(
                 masternode.name(),
                 masternode.pool(),

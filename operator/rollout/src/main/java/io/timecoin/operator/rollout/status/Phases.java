@@ -5,8 +5,8 @@ import io.timecoin.crds.v1alpha1.status.HibernationStep;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
-import io.timecoin.operator.rollout.pass.Promotions;
-import io.timecoin.operator.rollout.pass.RolloutPass;
+import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -14,19 +14,21 @@ import java.util.Optional;
 final class Phases {
     private Phases() {}
 
-    static Phase of(RolloutPass pass) {
-        if (pass.network().masternodes().isEmpty()) {
+    static Phase of(ReconcileContext context) {
+        if (context.network().masternodes().isEmpty()) {
             return Phase.PENDING;
         }
-        Optional<HibernationStatus> sleep = pass.input().hibernation();
+        Optional<HibernationStatus> sleep = context.input().hibernation();
         if (sleep.isPresent()) {
             return of(sleep.get().step());
         }
-        boolean pending = pass.active().isPresent() || pass.isRolloutDue();
-        if (pending && pass.input().spec().rollout().paused()) {
+        boolean pending = context.active().isPresent() || context.isRolloutDue();
+        if (pending && context.input().spec().rollout().paused()) {
             return Phase.PAUSED;
         }
-        return pass.standing().map(rollout -> of(pass, rollout)).orElseGet(() -> whileIdle(pass));
+        return context.unresolvedRollout()
+                .map(rollout -> of(context, rollout))
+                .orElseGet(() -> whileIdle(context));
     }
 
     private static Phase of(HibernationStep step) {
@@ -37,22 +39,22 @@ final class Phases {
         };
     }
 
-    private static Phase of(RolloutPass pass, RolloutStatus rollout) {
+    private static Phase of(ReconcileContext context, RolloutStatus rollout) {
         return switch (rollout.step()) {
             case UPGRADING, FINAL_GATE ->
-                    pass.stable().isEmpty() ? Phase.BOOTSTRAPPING : Phase.ROLLING_OUT;
+                    context.stable().isEmpty() ? Phase.BOOTSTRAPPING : Phase.ROLLING_OUT;
             case ROLLING_BACK, FINAL_GATE_OF_ROLLBACK -> Phase.ROLLING_BACK;
             case PAUSED -> Phase.PAUSED;
             case FAILED -> Phase.DEGRADED;
-            case COMPLETE, ROLLED_BACK -> whileIdle(pass);
+            case COMPLETE, ROLLED_BACK -> whileIdle(context);
         };
     }
 
-    private static Phase whileIdle(RolloutPass pass) {
-        if (pass.stable().isEmpty()) {
+    private static Phase whileIdle(ReconcileContext context) {
+        if (context.stable().isEmpty()) {
             return Phase.PENDING;
         }
-        return pass.input().isHalted() ? Phase.DEGRADED : Phase.RUNNING;
+        return context.input().isHalted() ? Phase.DEGRADED : Phase.RUNNING;
     }
 
     /** Summarizes the rollout for a table column. */

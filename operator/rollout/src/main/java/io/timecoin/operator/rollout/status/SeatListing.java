@@ -42,7 +42,7 @@ final class SeatListing {
                                         Masternode::name));
         List<StandbyStatus> all =
                 network.seats().standbys().stream()
-                        .map(one -> line(network, one, own, endorsed))
+                        .map(one -> toStatus(network, one, own, endorsed))
                         .sorted(MOST_RELEVANT_FIRST)
                         .toList();
         return Optional.of(
@@ -54,7 +54,7 @@ final class SeatListing {
     }
 
     /** Builds one entry; {@code own} maps the node IDs of the network's standbys to their names. */
-    private static StandbyStatus line(
+    private static StandbyStatus toStatus(
             Network network,
             Seats.Standby standby,
             Map<String, String> own,

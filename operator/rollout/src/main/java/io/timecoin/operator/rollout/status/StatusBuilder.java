@@ -11,7 +11,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.RolloutPass;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,49 +28,53 @@ public final class StatusBuilder {
      * @param generation the observed generation of the spec
      */
     public static TimeNetworkStatus build(
-            RolloutPass pass, Optional<ScalingStatus> scaling, @Nullable Long generation) {
-        Network network = pass.network();
+            ReconcileContext context, Optional<ScalingStatus> scaling, @Nullable Long generation) {
+        Network network = context.network();
         ConnectionMatrix matrix = ConnectionMatrix.of(network);
         TimeNetworkStatus status =
                 TimeNetworkStatus.builder()
                         .observedGeneration(generation)
-                        .phase(Phases.of(pass))
-                        .version(pass.stable().map(stable -> version(network, stable)).orElse(null))
-                        .image(pass.stable().map(Revision::image).orElse(null))
-                        .masternodes(count(pass))
+                        .phase(Phases.of(context))
+                        .version(
+                                context.stable()
+                                        .map(stable -> version(network, stable))
+                                        .orElse(null))
+                        .image(context.stable().map(Revision::image).orElse(null))
+                        .masternodes(count(context))
                         .connections(matrix.counts())
                         .chain(
                                 ChainMembers.addTo(
-                                        pass.input().chain().status(),
+                                        context.input().chain().status(),
                                         network,
-                                        pass.input().spec().endorse(),
-                                        pass.input().previous().chain()))
-                        .rollout(pass.rollout().map(StatusBuilder::summarised).orElse(null))
+                                        context.input().spec().endorse(),
+                                        context.input().previous().chain()))
+                        .rollout(context.rollout().map(StatusBuilder::summarised).orElse(null))
                         .scaling(scaling.orElse(null))
-                        .hibernation(pass.input().hibernation().orElse(null))
-                        .hibernated(pass.sleepers().asleep())
+                        .hibernation(context.input().hibernation().orElse(null))
+                        .hibernated(context.hibernatedNodes().hibernated())
                         .stable(
-                                pass.stable()
+                                context.stable()
                                         .map(stable ->
                                                 new StableRevision(stable.id(), stable.image()))
                                         .orElse(null))
-                        .plan(numbered(pass.plan()))
-                        .failedRevision(pass.failedRevision().orElse(null))
-                        .history(pass.history())
+                        .plan(numbered(context.plan()))
+                        .failedRevision(context.failedRevision().orElse(null))
+                        .history(context.history())
                         .members(
                                 Members.of(
                                         network,
-                                        pass.input().desired().id(),
-                                        pass.input().blockInterval()))
-                        .conditions(Findings.of(pass, scaling, matrix, generation))
+                                        context.input().desired().id(),
+                                        context.input().blockInterval()))
+                        .conditions(
+                                ConditionEvaluator.evaluate(context, scaling, matrix, generation))
                         .build();
-        return Kstatus.addTo(status, pass.input().previous(), pass.input().now());
+        return Kstatus.addTo(status, context.input().previous(), context.input().now());
     }
 
     /** Returns the version that the revision's nodes report, or the image tag while none responds. */
     private static String version(Network network, Revision revision) {
         return network.masternodes(one -> one.runs(revision.id())).stream()
-                .flatMap(one -> network.answer(one).stream())
+                .flatMap(one -> network.statusOf(one).stream())
                 .map(NodeStatus::version)
                 .filter(revision::mayReport)
                 .findFirst()
@@ -81,17 +85,19 @@ public final class StatusBuilder {
         return rollout.toBuilder().summary(Phases.summary(rollout)).build();
     }
 
-    private static MasternodeCounts count(RolloutPass pass) {
-        Network network = pass.network();
+    private static MasternodeCounts count(ReconcileContext context) {
+        Network network = context.network();
         int desired =
-                pass.input().spec().masternodes().stream().mapToInt(MasternodePool::replicas).sum();
+                context.input().spec().masternodes().stream()
+                        .mapToInt(MasternodePool::replicas)
+                        .sum();
         int ready = network.masternodes(Masternode::ready).size();
         return new MasternodeCounts(
                 desired,
                 ready,
                 network.masternodes(network::isLive).size(),
                 network.head().map(status -> status.consensus().activeMasternodes()).orElse(0),
-                network.masternodes(one -> one.runs(pass.input().desired().id())).size(),
+                network.masternodes(one -> one.runs(context.input().desired().id())).size(),
                 ready + "/" + desired);
     }
 

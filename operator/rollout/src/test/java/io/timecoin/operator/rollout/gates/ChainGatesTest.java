@@ -89,7 +89,8 @@ class ChainGatesTest extends OnAHealthyNetwork {
         assertThat(judge().isPassed()).isTrue();
 
         sawHeartbeat("bronze-0", Instant.EPOCH);
-        assertFails("blocks: heartbeat of gold-0 since its start known to 2 masternodes, expected 3");
+        assertFails(
+                "blocks: heartbeat of gold-0 since its start known to 2 masternodes, expected 3");
     }
 
     @Test
@@ -133,7 +134,7 @@ class ChainGatesTest extends OnAHealthyNetwork {
         answer("silver-0", status -> recent(status).put("utxo", "other"));
 
         assertFails("agreement: UTXO sets of gold-0 and silver-0 differ at height " + height());
-        assertThat(judge().failedForGood()).isEmpty();
+        assertThat(judge().permanentFailure()).isEmpty();
     }
 
     @Test

@@ -8,12 +8,12 @@ import io.timecoin.crds.v1alpha1.status.GateBaseline;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.ContainerState;
-import io.timecoin.operator.rollout.network.Enrolment;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
 import io.timecoin.operator.rollout.network.Masternode;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Observed;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.simulation.Scenario;
 import java.time.Instant;
@@ -31,7 +31,7 @@ abstract class OnAHealthyNetwork {
 
     TimeNetworkSpec spec = Networks.spec(Networks.FOUR);
     List<Masternode> masternodes = List.of();
-    Enrolment enrolment = Enrolment.NONE;
+    RegistrationState registration = RegistrationState.NONE;
     Instant now = Instant.EPOCH;
     boolean atTheEnd;
     boolean amongThemselves;
@@ -42,7 +42,7 @@ abstract class OnAHealthyNetwork {
     void aNetworkThatIsWell() {
         Scenario scenario = Scenario.running(spec);
         masternodes = scenario.network.observe().masternodes();
-        enrolment = scenario.network.observe().enrolment();
+        registration = scenario.network.observe().registrations();
         now = scenario.network.now();
         baseline =
                 Optional.of(
@@ -51,9 +51,9 @@ abstract class OnAHealthyNetwork {
     }
 
     GateReport judge() {
-        Network network = Network.of(new Observed(masternodes, enrolment, now), now);
-        return Gates.judge(
-                new Trial(
+        Network network = Network.of(new Observation(masternodes, registration, now), now);
+        return Gates.evaluate(
+                new GateContext(
                                 spec,
                                 network,
                                 Revision.of(spec),
@@ -71,7 +71,7 @@ abstract class OnAHealthyNetwork {
     }
 
     void assertFailsForGood(String problem) {
-        assertThat(judge().failedForGood()).contains(problem);
+        assertThat(judge().permanentFailure()).contains(problem);
     }
 
     long height() {

@@ -65,7 +65,7 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
         amongThemselves = true;
         answer("gold-0", status -> status.put("protocolVersion", 2));
 
-        assertThat(judge().failedForGood()).isEmpty();
+        assertThat(judge().permanentFailure()).isEmpty();
     }
 
     @Test
@@ -105,7 +105,7 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
                                 new ContainerState.Waiting(ContainerState.CRASH_LOOP)));
 
         assertFails("version: gold-0 does not start: CrashLoopBackOff");
-        assertThat(judge().failedForGood()).isEmpty();
+        assertThat(judge().permanentFailure()).isEmpty();
     }
 
     @Test
@@ -113,7 +113,7 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
         change("gold-0", one -> withContainer(one, new ContainerState.Waiting("ErrImagePull")));
 
         assertFails("version: gold-0 does not start: ErrImagePull");
-        assertThat(judge().failedForGood()).isEmpty();
+        assertThat(judge().permanentFailure()).isEmpty();
     }
 
     @Test
@@ -136,11 +136,11 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
     void whatAnswersAsNoMasternodeWouldFails() {
         change(
                 "gold-0",
-                one -> withHealth(one, new Health.Foreign("GET /status answers HTTP 404")));
+                one -> withHealth(one, new Health.NotAMasternode("GET /status answers HTTP 404")));
 
         assertFails(
                 "version: gold-0 runs time-node:1.0.0, which does not answer as a masternode does: GET /status answers HTTP 404; is that the image of a masternode?");
-        assertThat(judge().failedForGood()).isEmpty();
+        assertThat(judge().permanentFailure()).isEmpty();
     }
 
     @Test
@@ -167,7 +167,7 @@ class VersionAndReadyGateTest extends OnAHealthyNetwork {
 
         assertFails(
                 "version: gold-0 is slow: no answer within 1 s; give it more CPU, or run fewer nodes on its machine");
-        assertThat(judge().isProblemForeign()).isFalse();
+        assertThat(judge().isNotAMasternode()).isFalse();
     }
 
     @Test

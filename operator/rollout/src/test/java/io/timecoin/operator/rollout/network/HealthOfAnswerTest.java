@@ -8,14 +8,15 @@ import org.junit.jupiter.api.Test;
 class HealthOfAnswerTest {
     @Test
     void whatIsNoStatusIsTheAnswerOfSomethingElse() {
-        assertThat(Health.ofAnswer("<html>", Instant.EPOCH, "1"))
+        assertThat(Health.fromResponse("<html>", Instant.EPOCH, "1"))
                 .isInstanceOfSatisfying(
-                        Health.Foreign.class,
+                        Health.NotAMasternode.class,
                         foreign ->
                                 assertThat(foreign.answer())
                                         .startsWith("the answer is not a status"));
-        assertThat(Health.ofAnswer("null", Instant.EPOCH, "1")).isInstanceOf(Health.Foreign.class);
-        assertThat(Health.ofAnswer("{\"status\":\"UP\"}", Instant.EPOCH, "1"))
-                .isEqualTo(new Health.Foreign("the response has no node ID"));
+        assertThat(Health.fromResponse("null", Instant.EPOCH, "1"))
+                .isInstanceOf(Health.NotAMasternode.class);
+        assertThat(Health.fromResponse("{\"status\":\"UP\"}", Instant.EPOCH, "1"))
+                .isEqualTo(new Health.NotAMasternode("the response has no node ID"));
     }
 }

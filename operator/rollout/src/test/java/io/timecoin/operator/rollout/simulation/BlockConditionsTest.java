@@ -11,7 +11,7 @@ import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.EventReason;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -55,7 +55,7 @@ record FakeLook(
             return new Health.NotRunning();
         }
         if (node.isUp(now) && node.behaviour == Behaviour.ANSWERS_SOMETHING_ELSE) {
-            return new Health.Foreign("GET /status answers HTTP 404");
+            return new Health.NotAMasternode("GET /status answers HTTP 404");
         }
         if (!node.isReachable(now) || node.hidden) {
             return new Health.Unreachable("connection refused");

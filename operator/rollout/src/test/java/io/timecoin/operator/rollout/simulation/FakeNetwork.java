@@ -1,11 +1,11 @@
 package io.timecoin.operator.rollout.simulation;
 
 import io.timecoin.crds.v1alpha1.spec.Tier;
-import io.timecoin.operator.rollout.network.Enrolment;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Observed;
-import io.timecoin.operator.rollout.network.Obstacle;
+import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.network.RegistrationBlocker;
+import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +36,7 @@ public final class FakeNetwork {
     private final Map<String, String> versions = new LinkedHashMap<>();
     private final Set<String> members = new TreeSet<>();
     private final Map<String, Boolean> changes = new LinkedHashMap<>();
-    private final Map<String, Obstacle> obstacles = new LinkedHashMap<>();
+    private final Map<String, RegistrationBlocker> obstacles = new LinkedHashMap<>();
     private final Duration interval;
     private final Instant genesis;
     private boolean admits;
@@ -108,7 +108,7 @@ public final class FakeNetwork {
 
     /** The coins that keep a masternode from being registered; empty text for none. */
     public void obstruct(String name, String sentence) {
-        obstacles.put(name, new Obstacle(true, sentence));
+        obstacles.put(name, new RegistrationBlocker(true, sentence));
         if (sentence.isEmpty()) {
             obstacles.remove(name);
         }
@@ -272,7 +272,7 @@ public final class FakeNetwork {
     }
 
     /** What the platform of one owner sees. */
-    public Observed observeThoseOf(String owner) {
+    public Observation observeThoseOf(String owner) {
         Map<String, String> ids = new LinkedHashMap<>();
         List<Masternode> own = new ArrayList<>();
         known().filter(node ->
@@ -281,7 +281,7 @@ public final class FakeNetwork {
                     ids.put(node.ownName(), node.nodeId);
                     own.add(masternode(node));
                 });
-        return new Observed(own, new Enrolment(ids, obstacles, admits), now);
+        return new Observation(own, new RegistrationState(ids, obstacles, admits), now);
     }
 
     /** How many masternodes can decide a block together now. */
@@ -295,7 +295,7 @@ public final class FakeNetwork {
     }
 
     /** What a platform sees. */
-    public Observed observe() {
+    public Observation observe() {
         return observeThoseOf("");
     }
 

@@ -9,11 +9,11 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
-import io.timecoin.operator.rollout.network.Observed;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.Hibernation;
-import io.timecoin.operator.rollout.pass.RolloutEvent;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.Hibernation;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class FakeOperator {
     }
 
     /** What one leader read before it decided. */
-    public record Read(String status, int version, Observed observed, Instant now) {}
+    public record Read(String status, int version, Observation observed, Instant now) {}
 
     public Read read() {
         return new Read(stored, storedVersion, network.observeThoseOf(owner), network.now());
@@ -95,7 +95,7 @@ public final class FakeOperator {
                     }
                     network.remove(owner + name);
                 }
-                case Action.DeleteStuck _, Action.FinalizeUpgrade _, Action.End _ -> {}
+                case Action.DeleteStuck _, Action.FinalizeUpgrade _, Action.Terminate _ -> {}
             }
         }
     }
@@ -120,7 +120,7 @@ public final class FakeOperator {
         Read read = read();
         Decision decision = decide(resource, read);
         if (store(read, decision)) {
-            network.sleep(name -> Hibernation.isAsleep(decision.status(), name));
+            network.sleep(name -> Hibernation.isHibernated(decision.status(), name));
             act(read, decision);
         }
         return decision;

@@ -12,9 +12,9 @@ import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
-import io.timecoin.operator.rollout.LastSeen;
 import io.timecoin.operator.rollout.Networks;
-import io.timecoin.operator.rollout.network.Observed;
+import io.timecoin.operator.rollout.StoredObservation;
+import io.timecoin.operator.rollout.network.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ class ForecastTest {
         assertThat(plan.waves()).extracting(ChangePlan.Wave::masternodes).isEqualTo(seen.waves());
         assertThat(plan.waves())
                 .extracting(ChangePlan.Wave::spare)
-                .containsOnly(scenario.network.quorum().spare());
+                .containsOnly(scenario.network.quorum().faultTolerance());
         assertThat(plan.restarted()).hasSize(masternodes);
         assertThat(plan.estimate().orElseThrow().measured()).isTrue();
         assertAbout(plan, seen.took());
@@ -60,7 +60,7 @@ class ForecastTest {
 
         Seen seen = follow(scenario);
 
-        assertThat(plan.made()).hasSize(4);
+        assertThat(plan.created()).hasSize(4);
         assertThat(plan.waves()).extracting(ChangePlan.Wave::masternodes).isEqualTo(seen.waves());
         assertThat(plan.estimate().orElseThrow().measured()).isFalse();
         assertAbout(plan, seen.took());
@@ -98,7 +98,7 @@ class ForecastTest {
         Seen seen = follow(scenario);
 
         assertThat(plan.waves()).isEmpty();
-        assertThat(plan.made()).containsExactly("gold-1", "gold-2");
+        assertThat(plan.created()).containsExactly("gold-1", "gold-2");
         assertThat(plan.removed()).containsExactly("free-0");
         assertThat(steps(plan))
                 .containsExactly(
@@ -154,7 +154,7 @@ class ForecastTest {
         ChangePlan plan =
                 Forecast.of(
                         scenario.resource(),
-                        LastSeen.of(known, scenario.resource(), later),
+                        StoredObservation.of(known, scenario.resource(), later),
                         scenario.status(),
                         later,
                         false);
@@ -280,7 +280,7 @@ class ForecastTest {
         return plan(scenario, scenario.network.observe());
     }
 
-    private static ChangePlan plan(Scenario scenario, Observed observed) {
+    private static ChangePlan plan(Scenario scenario, Observation observed) {
         return Forecast.of(
                 scenario.resource(), observed, scenario.status(), scenario.network.now(), false);
     }
@@ -289,7 +289,8 @@ class ForecastTest {
     private static ChangePlan planByStatus(Scenario scenario, TimeNetworkSpec before) {
         TimeNetwork known = Networks.resource(before);
         known.setStatus(scenario.status());
-        return plan(scenario, LastSeen.of(known, scenario.resource(), scenario.network.now()));
+        return plan(
+                scenario, StoredObservation.of(known, scenario.resource(), scenario.network.now()));
     }
 
     private static void assertAbout(ChangePlan plan, Duration took) {

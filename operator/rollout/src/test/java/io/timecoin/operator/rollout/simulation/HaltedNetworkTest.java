@@ -9,7 +9,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.EventReason;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.status.Kstatus;
-import io.timecoin.operator.rollout.status.Troubles;
+import io.timecoin.operator.rollout.status.UnhealthyConditions;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,7 +44,7 @@ class KstatusTest {
         scenario.run(Duration.ofMinutes(1));
 
         assertThat(summary(scenario.status())).isEqualTo("Stalled RolledBack");
-        assertThat(Troubles.of(scenario.status()))
+        assertThat(UnhealthyConditions.of(scenario.status()))
                 .extracting(Condition::getType)
                 .containsExactly("RolloutComplete");
 

@@ -11,11 +11,11 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Observed;
+import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.RolloutEvent;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +78,7 @@ class LeavingTest {
 
         Decision decision =
                 Rollout.decide(
-                        scenario.resource(), new Observed(seen, now), scenario.status(), now);
+                        scenario.resource(), new Observation(seen, now), scenario.status(), now);
 
         assertThat(decision.events())
                 .extracting(RolloutEvent::reason)

@@ -14,10 +14,10 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Masternode;
-import io.timecoin.operator.rollout.network.Observed;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.RolloutEvent;
-import io.timecoin.operator.rollout.status.Troubles;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
+import io.timecoin.operator.rollout.status.UnhealthyConditions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +44,7 @@ class NodeReportsTest {
         TimeNetworkStatus status = decideWhere("gold-0", report).status();
 
         assertThat(state(status, "gold-0")).isEqualTo(MemberState.HALTED);
-        assertThat(Troubles.of(status))
+        assertThat(UnhealthyConditions.of(status))
                 .extracting(Condition::getType, Condition::getMessage)
                 .containsExactly(tuple("Degraded", "gold-0 has halted: " + UNKNOWN_RULES));
     }
@@ -72,7 +72,7 @@ class NodeReportsTest {
                         "gold-0",
                         "{'flappingPeers': [{'address': '198.51.100.7:24100', 'drops': 3}]}");
 
-        assertThat(Troubles.of(decision.status()))
+        assertThat(UnhealthyConditions.of(decision.status()))
                 .singleElement()
                 .satisfies(trouble -> {
                     assertThat(trouble.getReason()).isEqualTo("PeerFlapping");
@@ -93,7 +93,7 @@ class NodeReportsTest {
 
     /** The decision if this masternode's answer had these fields, in JSON with single quotes. */
     private Decision decideWhere(String name, String fields) throws IOException {
-        Observed seen = scenario.network.observe();
+        Observation seen = scenario.network.observe();
         Masternode one = scenario.network.observe(name);
         Health.Answered answer = (Health.Answered) one.health();
         JsonMapper json = new JsonMapper();
@@ -109,14 +109,15 @@ class NodeReportsTest {
                         one.container(),
                         one.ready(),
                         one.zone(),
-                        Health.ofAnswer(status.toString(), answer.takenAt(), answer.instance()));
+                        Health.fromResponse(
+                                status.toString(), answer.takenAt(), answer.instance()));
         List<Masternode> all =
                 seen.masternodes().stream()
                         .map(other -> other.name().equals(name) ? changed : other)
                         .toList();
         return Rollout.decide(
                 scenario.resource(),
-                new Observed(all, seen.enrolment(), seen.at()),
+                new Observation(all, seen.registrations(), seen.at()),
                 scenario.status(),
                 scenario.network.now());
     }

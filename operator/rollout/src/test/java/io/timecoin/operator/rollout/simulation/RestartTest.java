@@ -6,7 +6,7 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.EventReason;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

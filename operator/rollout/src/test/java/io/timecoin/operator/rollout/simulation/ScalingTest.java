@@ -6,8 +6,8 @@ import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.Action;
-import io.timecoin.operator.rollout.pass.EventReason;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -200,7 +200,10 @@ class ScalingTest {
             case Action.Register(String name) -> Stream.of("Register " + name);
             case Action.Deregister(String name) -> Stream.of("Deregister " + name);
             case Action.Remove(String name) -> Stream.of("Remove " + name);
-            case Action.Assign _, Action.DeleteStuck _, Action.FinalizeUpgrade _, Action.End _ ->
+            case Action.Assign _,
+                    Action.DeleteStuck _,
+                    Action.FinalizeUpgrade _,
+                    Action.Terminate _ ->
                     Stream.of();
         };
     }

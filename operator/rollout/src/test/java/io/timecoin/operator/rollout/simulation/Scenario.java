@@ -10,8 +10,8 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.EventReason;
-import io.timecoin.operator.rollout.pass.RolloutInput;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class Scenario {
 
     /** A person means so many masternodes. */
     public Scenario confirm(int masternodes) {
-        return annotate(RolloutInput.CONFIRMED_SIZE, Integer.toString(masternodes));
+        return annotate(ReconcileInput.CONFIRMED_SIZE, Integer.toString(masternodes));
     }
 
     /** Replaces the network's annotations with this one. */

@@ -13,10 +13,10 @@ import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
-import io.timecoin.operator.rollout.LastSeen;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.operator.rollout.network.Revision;
-import io.timecoin.operator.rollout.pass.EventReason;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -125,7 +125,7 @@ class SeatingTest {
         ChangePlan plan =
                 Forecast.of(
                         stored,
-                        LastSeen.of(stored, stored, scenario.network.now()),
+                        StoredObservation.of(stored, stored, scenario.network.now()),
                         scenario.status(),
                         scenario.network.now(),
                         false);

@@ -9,8 +9,8 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.operator.rollout.Forecast;
-import io.timecoin.operator.rollout.LastSeen;
 import io.timecoin.operator.rollout.Networks;
+import io.timecoin.operator.rollout.StoredObservation;
 import io.timecoin.operator.rollout.network.Revision;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,7 +136,7 @@ class TwoOwnersTest {
         ChangePlan byStatus =
                 Forecast.of(
                         wanted,
-                        LastSeen.of(known, wanted, network.now()),
+                        StoredObservation.of(known, wanted, network.now()),
                         annas.status(),
                         network.now(),
                         false);

@@ -8,7 +8,7 @@ import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.Network;
-import io.timecoin.operator.rollout.network.Observed;
+import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.simulation.Behaviour;
 import io.timecoin.operator.rollout.simulation.FakeNetwork;
@@ -78,7 +78,7 @@ class ChainMembersTest {
     }
 
     private ChainStatus look() {
-        Observed own = network.observeThoseOf("gold");
+        Observation own = network.observeThoseOf("gold");
         return ChainMembers.addTo(CHAIN, Network.of(own, network.now()), List.of(), null);
     }
 }

@@ -3,7 +3,7 @@ package io.timecoin.operator.rollout.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.operator.rollout.gates.GateName;
-import io.timecoin.operator.rollout.pass.EventReason;
+import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,30 @@
+package io.timecoin.cli.context;
+
+/**
+ * Holds fields of Linux's {@code /proc/PID/stat}; see proc_pid_stat(5).
+ *
+ * @param state the state of the main thread
+ * @param startTicks clock ticks between the boot and the start of the process
+ */
+record ProcessStat(String state, int threads, long startTicks) {
+    private static final String ZOMBIE = "Z";
+
+    /** Indexes after the program's name, which may contain spaces and parentheses. */
+    private static final int STATE = 0;
+
+    private static final int THREADS = 17;
+    private static final int START_TICKS = 19;
+
+    static ProcessStat parse(String line) {
+        String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
+        return new ProcessStat(
+                fields[STATE],
+                Integer.parseInt(fields[THREADS]),
+                Long.parseLong(fields[START_TICKS]));
+    }
+
+    /** The main thread may be a zombie while other threads still hold the process's ports and file locks. */
+    boolean hasExited() {
+        return state.equals(ZOMBIE) && threads <= 1;
+    }
+}

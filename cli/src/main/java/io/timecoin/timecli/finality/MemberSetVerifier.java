@@ -1,0 +1,124 @@
+package io.timecoin.timecli.finality;
+
+import io.timecoin.api.Calls;
+import io.timecoin.api.RecoveryCalls;
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
+import io.timecoin.cli.CommandException;
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.MembershipProof;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.chain.BlockTerms;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.crypto.Ed25519;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.MembershipChange;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives masternode sets from the genesis by verifying the certified blocks that a node serves. */
+public final class MemberSetVerifier {
+    private final RpcClient node;
+    private final MembershipProof proof;
+    private long last;
+
+    /** Whether the last block commits to the membership before it, which proves the one after it too. */
+    private boolean isCommitted;
+
+    /** Blocks of the given {@code recoveries} are accepted although no quorum has signed them. */
+    MemberSetVerifier(Genesis genesis, RpcClient node, List<RecoveryId> recoveries) {
+        this.node = node;
+        this.proof = new MembershipProof(genesis, new Ed25519(), recoveries);
+    }
+
+    /** For a caller that trusts the node with the genesis, and so with the recoveries of its chain. */
+    public static MemberSetVerifier trusting(Genesis genesis, RpcClient node)
+            throws RpcException, InterruptedException {
+        try {
+            return new MemberSetVerifier(
+                    genesis, node, node.call(RecoveryCalls.state()).completed());
+        } catch (RpcException e) {
+            if (e.isUnknownMethod()) {
+                return new MemberSetVerifier(genesis, node, List.of());
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Returns the masternodes of a set.
+     *
+     * @param number the set's number, above 0, which is the genesis set
+     * @throws CommandException if the node's blocks do not prove it
+     */
+    MemberSet of(long number) throws RpcException, InterruptedException {
+        while (proof.members().number() < number) {
+            verifyChanges(number);
+        }
+        if (!isCommitted) {
+            // The set's first block pays its masternodes, proving that no change was omitted.
+            verifyBlock(last + 1);
+        }
+        return proof.members()
+                .setOf(number)
+                .orElseThrow(() -> unproven("the blocks skip set " + number));
+    }
+
+    /** Returns a key's registration as of the newest block, even if it has not taken effect yet. */
+    public Optional<Member> registered(PublicKey key) throws RpcException, InterruptedException {
+        for (List<Long> heights = node.call(Calls.membershipChanges(last));
+                !heights.isEmpty();
+                heights = node.call(Calls.membershipChanges(last))) {
+            for (long height : heights) {
+                verifyBlock(height);
+            }
+        }
+        Stream<Member> joining =
+                proof.members().waiting().stream()
+                        .flatMap(change ->
+                                change instanceof MembershipChange.Join join
+                                        ? Stream.of(join.member())
+                                        : Stream.empty());
+        return Stream.concat(proof.members().registered().members().stream(), joining)
+                .filter(member -> member.publicKey().equals(key))
+                .findFirst();
+    }
+
+    private void verifyChanges(long number) throws RpcException, InterruptedException {
+        List<Long> heights = node.call(Calls.membershipChanges(last));
+        if (heights.isEmpty()) {
+            throw unproven("the chain of this node has no set " + number + " of masternodes");
+        }
+        for (long height : heights) {
+            if (proof.members().number() < number) {
+                verifyBlock(height);
+            }
+        }
+    }
+
+    private void verifyBlock(long height) throws RpcException, InterruptedException {
+        CertifiedBlock block =
+                new CertifiedBlock(
+                        node.call(Calls.rawBlock(height)), node.call(Calls.blockProof(height)));
+        proof.take(block)
+                .ifPresent(fault -> {
+                    throw unproven(
+                            "block "
+                                    + height
+                                    + ": "
+                                    + fault
+                                    + (block.certificate().round() == RecoveryId.ROUND
+                                            ? "; it belongs to a recovery, whose ID must be given with --recovery"
+                                            : ""));
+                });
+        last = height;
+        isCommitted = BlockTerms.membershipOf(block.block()).isPresent();
+    }
+
+    private static CommandException unproven(String why) {
+        return CommandException.failed("cannot verify the masternode set: " + why);
+    }
+}

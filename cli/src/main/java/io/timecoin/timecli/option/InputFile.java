@@ -1,0 +1,47 @@
+package io.timecoin.timecli.option;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.node.text.TextDecoder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads files that users pass to commands, including pipes from process substitution, {@code <(…)}. */
+public final class InputFile {
+    /** Bytes; the certificate or the genesis of a thousand masternodes is smaller. */
+    private static final int MAX_SIZE = 1 << 20;
+
+    private InputFile() {}
+
+    /**
+     * Reads a whole file.
+     *
+     * @throws CommandException if it is unreadable or larger than 1 MiB
+     */
+    public static byte[] bytes(Path file) throws IOException {
+        if (!Files.isReadable(file) || Files.isDirectory(file)) {
+            throw CommandException.notFound(file + " cannot be read");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(MAX_SIZE + 1);
+            if (content.length > MAX_SIZE) {
+                throw CommandException.badInput(file + " is too large: more than 1 MiB");
+            }
+            return content;
+        }
+    }
+
+    /**
+     * Reads a file as text in any encoding that {@link TextDecoder} detects.
+     *
+     * @throws CommandException as {@link #bytes} does, or if it is not text
+     */
+    public static String text(Path file) throws IOException {
+        try {
+            return TextDecoder.decode(bytes(file));
+        } catch (IllegalArgumentException e) {
+            throw CommandException.badInput(file + ": " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.timecoin.timecli.wallet.history;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.Table;
+import io.timecoin.cli.Terminal;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.chain.Address;
+import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.TimeRange;
+import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.wallet.AddressBook;
+import io.timecoin.wallet.Holdings;
+import io.timecoin.wallet.PendingSpend;
+import io.timecoin.wallet.Wallet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists the wallet's incoming and outgoing payments. */
+@Command(
+        name = "history",
+        mixinStandardHelpOptions = true,
+        description =
+                "Lists payments, newest first, with time, amount, fee, counterparty and finality.")
+public final class History implements Callable<Integer> {
+    private static final int DEFAULT_ROWS = 50;
+
+    private final CliContext context;
+    @Mixin private final WalletOptions wallet = new WalletOptions();
+    @Mixin private final NodeOptions node = new NodeOptions();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "text, json, or csv for a spreadsheet.")
+    private HistoryFormat form = HistoryFormat.TEXT;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "NUMBER",
+            description =
+                    "The maximum number of rows. Default: "
+                            + DEFAULT_ROWS
+                            + ", and all of them for csv.")
+    private Optional<Integer> limit = Optional.empty();
+
+    @Option(
+            names = "--from",
+            paramLabel = "DATE",
+            description =
+                    "From this day on (2026-01-31, in UTC), or this time (2026-01-31T12:00:00Z).")
+    private Optional<String> from = Optional.empty();
+
+    @Option(
+            names = "--to",
+            paramLabel = "DATE",
+            description = "Up to and including this day or time.")
+    private Optional<String> to = Optional.empty();
+
+    @Option(
+            names = "--watched",
+            description = "List the watch-only addresses instead of the wallet's own.")
+    private boolean watched;
+
+    private enum HistoryFormat {
+        TEXT,
+        JSON,
+        CSV
+    }
+
+    public History(CliContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        int rows = limit.orElse(form == HistoryFormat.CSV ? Integer.MAX_VALUE : DEFAULT_ROWS);
+        if (rows < 1) {
+            throw CommandException.badInput("--limit must be 1 or more");
+        }
+        TimeRange period = TimeRange.parse(from, to);
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
+            online.sync().check();
+            online.discoverUsedAddresses(0);
+            Wallet content = online.wallet();
+            Set<Address> own =
+                    watched ? Set.copyOf(content.book().watched()) : content.keys().keySet();
+            List<PendingSpend> signed = watched ? List.of() : content.pending();
+            HistoryReader movements =
+                    new HistoryReader(
+                            online,
+                            own,
+                            Holdings.of(
+                                    online.node().outputs(own), signed, context.clock().instant()));
+            // One extra row shows whether the limit has cut anything off.
+            List<HistoryRow> found =
+                    movements.newest(signed, period, Math.clamp(rows + 1L, 1, Integer.MAX_VALUE));
+            print(found.subList(0, Math.min(rows, found.size())), content.book());
+            if (found.size() > rows && limit.isEmpty()) {
+                context.terminal()
+                        .printErr(
+                                "these are the newest "
+                                        + rows
+                                        + " rows; --limit shows more, and -o csv all");
+            }
+            if (found.size() <= rows && movements.completeFrom() > 0) {
+                context.terminal()
+                        .printErr(
+                                "this node has pruned the blocks below "
+                                        + movements.completeFrom()
+                                        + ", so older rows may be missing or lack amounts; ask one that keeps all blocks");
+            }
+        }
+        return ExitCode.OK.number();
+    }
+
+    private void print(List<HistoryRow> movements, AddressBook book) {
+        Terminal terminal = context.terminal();
+        List<List<String>> rows = movements.stream().map(movement -> movement.cells(book)).toList();
+        switch (form) {
+            case TEXT -> table(rows).forEach(terminal::print);
+            case JSON -> {
+                ArrayNode list = JsonNodeFactory.instance.arrayNode();
+                movements.forEach(movement -> list.add(movement.toJson(book)));
+                terminal.print(list.toPrettyString());
+            }
+            case CSV -> {
+                terminal.print(Csv.line(HistoryRow.COLUMNS));
+                rows.forEach(row -> terminal.print(Csv.line(row)));
+            }
+        }
+    }
+
+    private static List<String> table(List<List<String>> rows) {
+        return rows.isEmpty()
+                ? List.of("none")
+                : new Table(
+                                HistoryRow.COLUMNS.stream()
+                                        .map(name -> name.toUpperCase(Locale.ROOT))
+                                        .toList(),
+                                rows.stream()
+                                        .map(row ->
+                                                row.stream()
+                                                        .map(cell -> cell.isEmpty() ? "-" : cell)
+                                                        .toList())
+                                        .toList())
+                        .lines();
+    }
+}

@@ -1,0 +1,260 @@
+package io.timecoin.timecli.wallet.history;
+
+import io.timecoin.api.Amounts;
+import io.timecoin.api.Calls;
+import io.timecoin.api.Results;
+import io.timecoin.api.Results.KnownTransaction;
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletCalls;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.OutputOwner;
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.TimeRange;
+import io.timecoin.timecli.wallet.session.TransferReader;
+import io.timecoin.wallet.Holdings;
+import io.timecoin.wallet.PendingSpend;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads the transaction history of a set of addresses from one node. */
+final class HistoryReader {
+    /** The maximum page size of {@code getaddresshistory}. */
+    private static final int HISTORY_PAGE = 1_000;
+
+    private final RpcClient node;
+    private final NetworkType network;
+    private final Set<Address> own;
+    private final Consumer<String> progress;
+    private final TransferReader transfers;
+    private final Map<Hash, Optional<KnownTransaction>> asked = new HashMap<>();
+    private final Map<Hash, String> notes = new HashMap<>();
+    private final Set<Hash> frozen = new LinkedHashSet<>();
+
+    /** Creates a reader for one query; {@code holdings} are the coins of these addresses. */
+    HistoryReader(OnlineWallet online, Set<Address> own, Holdings holdings) {
+        this.node = online.client();
+        this.network = online.wallet().network();
+        this.own = own;
+        this.progress = online.progress();
+        this.transfers = new TransferReader(node, own, progress);
+        Map<Hash, Long> sums = new HashMap<>();
+        for (Holdings.Entry entry : holdings.entries()) {
+            if (entry.state() == Holdings.State.LOCKED || entry.state() == Holdings.State.FROZEN) {
+                Hash txid = entry.spender().orElse(entry.coin().outpoint().txid());
+                entry.spender().ifPresent(frozen::add);
+                notes.put(
+                        txid,
+                        "%s TIME %s: %s"
+                                .formatted(
+                                        Amounts.text(
+                                                sums.merge(txid, entry.coin().value(), Long::sum)),
+                                        entry.state().name().toLowerCase(Locale.ROOT),
+                                        entry.cause()));
+            }
+        }
+    }
+
+    /**
+     * Returns a period's transactions, newest first: unconfirmed ones, then by descending height.
+     *
+     * @param signed the wallet's pending transactions, which the node may not have
+     */
+    List<HistoryRow> newest(List<PendingSpend> signed, TimeRange period, int limit)
+            throws RpcException, InterruptedException {
+        Map<Hash, HistoryRow> found = new LinkedHashMap<>();
+        for (PendingSpend spend : signed.reversed()) {
+            found.put(
+                    spend.txid(),
+                    toRow(
+                            fetch(spend.txid())
+                                    .orElseGet(() ->
+                                            new KnownTransaction(
+                                                    spend.transaction(),
+                                                    KnownTransaction.State.PENDING,
+                                                    0,
+                                                    Instant.ofEpochSecond(spend.signedAt())))));
+        }
+        for (Hash txid : node.call(Calls.mempool()).reversed()) {
+            Optional<KnownTransaction> known =
+                    node.find(Calls.transaction(txid)).filter(this::involvesWallet);
+            if (known.isPresent()) {
+                found.putIfAbsent(txid, toRow(known.get()));
+            }
+        }
+        frozen.forEach(txid -> found.putIfAbsent(txid, unknown(txid, "pending")));
+        for (HistoryRow movement : inBlocks(period, limit)) {
+            found.remove(movement.txid());
+            found.put(movement.txid(), movement);
+        }
+        return found.values().stream()
+                .filter(movement -> period.contains(movement.time()))
+                .limit(limit)
+                .toList();
+    }
+
+    /** Transactions below this height may be missing on the node. */
+    long completeFrom() {
+        return transfers.completeFrom();
+    }
+
+    private List<HistoryRow> inBlocks(TimeRange period, int limit)
+            throws RpcException, InterruptedException {
+        try {
+            return transfers.newest(period, limit).stream().map(this::toRow).toList();
+        } catch (RpcException e) {
+            if (!WalletCalls.isUnsupported(e)) {
+                throw e;
+            }
+            return oneByOne(period, limit);
+        }
+    }
+
+    /** Fallback for a node of release 1.0.0, which needs one call per address and per transaction. */
+    private List<HistoryRow> oneByOne(TimeRange period, int limit)
+            throws RpcException, InterruptedException {
+        Map<Hash, Long> heights = new LinkedHashMap<>();
+        for (Address address : own) {
+            Optional<Hash> before = Optional.empty();
+            List<Results.HistoryEntry> page;
+            do {
+                page = node.call(Calls.history(address, HISTORY_PAGE, before));
+                page.forEach(entry -> heights.put(entry.txid(), entry.height()));
+                before = page.isEmpty() ? before : Optional.of(page.getLast().txid());
+            } while (page.size() == HISTORY_PAGE);
+        }
+        List<HistoryRow> movements = new ArrayList<>();
+        for (Hash txid :
+                heights.entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                        .map(Map.Entry::getKey)
+                        .toList()) {
+            Optional<KnownTransaction> known = fetch(txid);
+            HistoryRow movement =
+                    known.isPresent() ? toRow(known.get()) : unknown(txid, "confirmed");
+            if (movements.size() == limit || period.startsAfter(movement.time())) {
+                break;
+            }
+            if (period.contains(movement.time())) {
+                movements.add(movement);
+            }
+            progress.accept("reading the history: " + movements.size() + " transactions so far");
+        }
+        return movements;
+    }
+
+    /** Fetches and caches a transaction; empty if the node does not have it. */
+    private Optional<KnownTransaction> fetch(Hash txid) throws RpcException, InterruptedException {
+        if (!asked.containsKey(txid)) {
+            asked.put(txid, node.find(Calls.transaction(txid)));
+        }
+        return asked.getOrDefault(txid, Optional.empty());
+    }
+
+    private boolean involvesWallet(KnownTransaction known) {
+        return Stream.concat(payers(known.transaction()), receivers(known.transaction().outputs()))
+                .anyMatch(own::contains);
+    }
+
+    private HistoryRow unknown(Hash txid, String state) {
+        return new HistoryRow(
+                txid,
+                Optional.empty(),
+                state,
+                Optional.empty(),
+                List.of(),
+                notes.getOrDefault(txid, ""));
+    }
+
+    private HistoryRow toRow(WalletCalls.Transfer transfer) {
+        long received = transfer.received().stream().mapToLong(WalletCalls.Received::units).sum();
+        long fee = own.containsAll(transfer.senders()) ? transfer.fee().orElse(0L) : 0;
+        List<Address> others =
+                transfer.recipients().isEmpty() ? transfer.senders() : transfer.recipients();
+        return new HistoryRow(
+                transfer.txid(),
+                transfer.time(),
+                "confirmed",
+                transfer.spent().map(spent -> HistoryRow.Change.of(received, spent, fee)),
+                others.stream().filter(address -> !own.contains(address)).toList(),
+                notes.getOrDefault(transfer.txid(), ""));
+    }
+
+    private HistoryRow toRow(KnownTransaction known) throws RpcException, InterruptedException {
+        Transaction transaction = known.transaction();
+        boolean spends = payers(transaction).anyMatch(own::contains);
+        Stream<Address> others = spends ? receivers(transaction.outputs()) : payers(transaction);
+        return new HistoryRow(
+                transaction.txid(),
+                Optional.of(known.time()),
+                known.state().name().toLowerCase(Locale.ROOT),
+                change(transaction),
+                others.filter(address -> !own.contains(address)).distinct().toList(),
+                notes.getOrDefault(transaction.txid(), ""));
+    }
+
+    private Optional<HistoryRow.Change> change(Transaction transaction)
+            throws RpcException, InterruptedException {
+        long received =
+                sum(
+                        transaction.outputs().stream()
+                                .filter(output ->
+                                        receivers(List.of(output)).anyMatch(own::contains)));
+        List<TxOutput> spent = new ArrayList<>();
+        for (TxInput input : transaction.inputs()) {
+            if (payer(input).filter(own::contains).isPresent()) {
+                Optional<TxOutput> output = output(input.previousOutput());
+                if (output.isEmpty()) {
+                    return Optional.empty();
+                }
+                spent.add(output.get());
+            }
+        }
+        // If the wallet owns only some of the inputs, its share of the fee is unknown.
+        long fee =
+                !spent.isEmpty() && spent.size() == transaction.inputs().size()
+                        ? sum(spent.stream()) - sum(transaction.outputs().stream())
+                        : 0;
+        return Optional.of(HistoryRow.Change.of(received, sum(spent.stream()), fee));
+    }
+
+    private Optional<TxOutput> output(OutPoint outpoint) throws RpcException, InterruptedException {
+        return fetch(outpoint.txid())
+                .map(known -> known.transaction().outputs().get(outpoint.vout()));
+    }
+
+    private Stream<Address> payers(Transaction transaction) {
+        return transaction.inputs().stream().flatMap(input -> payer(input).stream());
+    }
+
+    private Optional<Address> payer(TxInput input) {
+        return SpendProof.parse(input.scriptSig()).map(proof -> Address.of(proof.key(), network));
+    }
+
+    private Stream<Address> receivers(List<TxOutput> outputs) {
+        return outputs.stream()
+                .flatMap(output -> OutputOwner.of(output.scriptPubkey(), network).stream());
+    }
+
+    private static long sum(Stream<TxOutput> outputs) {
+        return outputs.mapToLong(TxOutput::value).sum();
+    }
+}

@@ -1,0 +1,113 @@
+package io.timecoin.timecli.wallet.masternode;
+
+import io.timecoin.api.RpcException;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MembershipRecord;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.wallet.Holdings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Deregisters a masternode. */
+@Command(
+        name = "leave",
+        mixinStandardHelpOptions = true,
+        description =
+                "Deregisters a masternode, by its key or from the wallet that owns its collateral. A"
+                        + " network keeps at least three masternodes, so one of the last three waits.")
+final class Leave implements Callable<Integer> {
+    private final CliContext context;
+    @Mixin private final MembershipRequest membership = new MembershipRequest();
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description =
+                    "The masternode's private key in PEM. The collateral is spendable once it has left.")
+    private Optional<Path> key = Optional.empty();
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description =
+                    "Instead of --key: the name or public key of a masternode whose collateral this wallet owns.")
+    private Optional<String> name = Optional.empty();
+
+    Leave(CliContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (key.isPresent() == name.isPresent()) {
+            throw CommandException.badInput("give either --key FILE or --name NAME");
+        }
+        if (name.isPresent()) {
+            return membership.send(
+                    context,
+                    (online, holdings) -> byCollateral(online, holdings, name.orElseThrow()));
+        }
+        Signer masternode = MembershipRequest.key(key.orElseThrow());
+        return membership.send(context, (online, _) -> byKey(online, masternode));
+    }
+
+    private MembershipRequest.Change byKey(OnlineWallet online, Signer key)
+            throws RpcException, InterruptedException {
+        Member member =
+                MembershipRequest.registered(online, key.publicKey())
+                        .orElseThrow(() ->
+                                CommandException.badInput(
+                                        "no masternode is registered with this key; nothing was sent"));
+        membership.quorum(online).leave(member);
+        return new MembershipRequest.Change(
+                "deregister " + member.name(),
+                Optional.empty(),
+                0,
+                funding ->
+                        List.of(
+                                MembershipRecord.leave(
+                                        online.wallet().chainId(), funding.firstInput(), key)));
+    }
+
+    private MembershipRequest.Change byCollateral(
+            OnlineWallet online, Holdings holdings, String name)
+            throws RpcException, InterruptedException {
+        if (!online.node().listsHeldCoins()) {
+            throw CommandException.failed(
+                    "this node does not list collateral; ask a node of release 1.1.0 or later");
+        }
+        List<Holdings.Entry> matching =
+                holdings.entries().stream()
+                        .filter(entry ->
+                                entry.masternode()
+                                        .filter(one ->
+                                                one.name().equals(name)
+                                                        || one.publicKey().toHex().equals(name))
+                                        .isPresent())
+                        .toList();
+        if (matching.size() != 1) {
+            List<String> owned =
+                    holdings.entries().stream()
+                            .flatMap(entry -> entry.masternode().stream())
+                            .map(one -> one.name() + " (" + one.publicKey().toHex() + ")")
+                            .toList();
+            throw CommandException.badInput(
+                    "%d masternodes of this wallet are called %s; it owns the collateral of: %s"
+                            .formatted(
+                                    matching.size(),
+                                    name,
+                                    owned.isEmpty() ? "none" : String.join(", ", owned)));
+        }
+        membership.quorum(online).leave(matching.getFirst().masternode().orElseThrow());
+        return new MembershipRequest.Change(
+                "deregister " + name, Optional.of(matching.getFirst().coin()), 0, _ -> List.of());
+    }
+}

@@ -1,0 +1,180 @@
+package io.timecoin.timecli.wallet.masternode;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.api.Amounts;
+import io.timecoin.api.Calls;
+import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletCalls;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Ed25519;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PrivateKeyText;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MembershipRecord;
+import io.timecoin.timecli.finality.MemberSetVerifier;
+import io.timecoin.timecli.option.InputFile;
+import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.payment.SpendOptions;
+import io.timecoin.timecli.wallet.payment.SpendReport;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.wallet.Account;
+import io.timecoin.wallet.Coin;
+import io.timecoin.wallet.Holdings;
+import io.timecoin.wallet.PendingSpend;
+import io.timecoin.wallet.Registration;
+import io.timecoin.wallet.SpendOutcome;
+import io.timecoin.wallet.Wallet;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Holds the options and logic that the masternode commands share: funding and sending a membership record. */
+final class MembershipRequest {
+    @Mixin private final WalletOptions wallet = new WalletOptions();
+    @Mixin private final NodeOptions node = new NodeOptions();
+    @Mixin private final OutputOption output = new OutputOption();
+    @Mixin private final SpendOptions spending = new SpendOptions();
+
+    @Option(
+            names = "--force",
+            description = "Send the change even if it would leave the chain without a live quorum.")
+    private boolean force;
+
+    /**
+     * Describes a registration or deregistration.
+     *
+     * @param summary a human-readable description
+     * @param deposit collateral to spend, which deregisters its masternode
+     * @param locked new collateral, in units of 10^-8 TIME
+     */
+    record Change(
+            String summary,
+            Optional<Coin> deposit,
+            long locked,
+            Function<Registration.Funding, List<MembershipRecord>> records) {}
+
+    /** Decides on the change, or throws a {@link CommandException} before anything is paid. */
+    interface Decision {
+        Change decide(OnlineWallet online, Holdings holdings)
+                throws RpcException, InterruptedException;
+    }
+
+    /** Shows the cost, signs, sends and waits. */
+    int send(CliContext context, Decision decision) throws Exception {
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
+            online.sync().await(spending.timeout());
+            if (!spending.isDryRun()) {
+                online.settle();
+            }
+            Account account = online.account();
+            Holdings holdings = account.holdings();
+            Change change = decision.decide(online, holdings);
+            // An imported key may be the one on the masternode's host, so it never owns collateral.
+            List<Address> derived = account.addresses().subList(0, online.wallet().derived());
+            Set<Address> safe = Set.copyOf(derived);
+            Registration.Funding funding =
+                    Registration.fund(
+                            holdings.coins(Holdings.State.SPENDABLE),
+                            change.deposit(),
+                            change.locked(),
+                            payer -> safe.contains(payer) ? payer : derived.getFirst(),
+                            online.node().rules());
+            ObjectNode amounts =
+                    JsonNodeFactory.instance
+                            .objectNode()
+                            .put("collateral", Amounts.decimal(funding.locked()));
+            change.deposit()
+                    .ifPresent(coin -> amounts.put("released", Amounts.decimal(coin.value())));
+            ObjectNode cost = JsonNodeFactory.instance.objectNode().put("action", change.summary());
+            cost.setAll(amounts);
+            if (!spending.approve(
+                    cost.put("fee", Amounts.decimal(funding.fee())),
+                    funding.fee(),
+                    context.terminal(),
+                    output)) {
+                return ExitCode.OK.number();
+            }
+            Instant start = context.clock().instant();
+            Map<Hash, SpendOutcome> outcome =
+                    account.send(
+                            funding.coins(),
+                            funding.outputs(change.records().apply(funding)),
+                            spending.timeout());
+            return new SpendReport(
+                            outcome,
+                            funding.fee(),
+                            Duration.between(start, context.clock().instant()))
+                    .print(
+                            online,
+                            output,
+                            amounts,
+                            "; it takes effect after the block that includes it");
+        }
+    }
+
+    /** Checks changes against the voters that the wallet's node sees now. */
+    QuorumCheck quorum(OnlineWallet online) throws RpcException, InterruptedException {
+        return new QuorumCheck(
+                online.client().status(), force, online.context().terminal()::printErr);
+    }
+
+    /** The registrations and deregistrations in a transaction. */
+    static Stream<MembershipRecord> records(Transaction transaction, Wallet wallet) {
+        return transaction.outputs().stream()
+                .flatMap(output ->
+                        MembershipRecord.parse(output.scriptPubkey(), wallet.network()).stream());
+    }
+
+    /** Reads the masternode's private key from a file. */
+    static Signer key(Path file) throws IOException {
+        String text = InputFile.text(file);
+        try {
+            return new Ed25519().signer(PrivateKeyText.parse(text));
+        } catch (IllegalArgumentException e) {
+            throw CommandException.badInput(file + ": " + e.getMessage());
+        }
+    }
+
+    /** Returns a key's registration. Fails while this wallet has a pending record for that key. */
+    static Optional<Member> registered(OnlineWallet online, PublicKey key)
+            throws RpcException, InterruptedException {
+        for (PendingSpend spend : online.wallet().pending()) {
+            if (records(spend.transaction(), online.wallet())
+                    .anyMatch(record -> record.key().equals(key))) {
+                throw CommandException.badInput(
+                        "the transaction "
+                                + spend.txid()
+                                + " for this masternode is pending; nothing more was sent. time-cli wallet resend completes it");
+            }
+        }
+        try {
+            return online.client().find(WalletCalls.masternode(key));
+        } catch (RpcException e) {
+            if (!WalletCalls.isUnsupported(e)) {
+                throw e;
+            }
+            // A node of release 1.0.0 lacks this method, so derive the result from its blocks.
+            Genesis genesis = online.client().call(Calls.genesis());
+            return MemberSetVerifier.trusting(genesis, online.client()).registered(key);
+        }
+    }
+}

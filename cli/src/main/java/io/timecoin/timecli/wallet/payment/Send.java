@@ -1,0 +1,233 @@
+package io.timecoin.timecli.wallet.payment;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.api.Amounts;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.InputParser;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.timecli.option.OutputOption;
+import io.timecoin.timecli.wallet.session.OnlineWallet;
+import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.wallet.Account;
+import io.timecoin.wallet.AddressBook;
+import io.timecoin.wallet.Holdings;
+import io.timecoin.wallet.Order;
+import io.timecoin.wallet.PaymentPlan;
+import io.timecoin.wallet.Recipient;
+import io.timecoin.wallet.SpendOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Pays one or more addresses and waits until the payment is final. */
+@Command(
+        name = "send",
+        aliases = "send-to-address",
+        mixinStandardHelpOptions = true,
+        description =
+                "Pays one or more addresses and waits until the payment is final. Exit code 4 means that"
+                        + " it is pending: do not pay again, but repeat the command with the same --id, or"
+                        + " run wallet resend.")
+public final class Send implements Callable<Integer> {
+    private static final String EVERYTHING = "all";
+
+    private final CliContext context;
+    @Mixin private final WalletOptions wallet = new WalletOptions();
+    @Mixin private final NodeOptions node = new NodeOptions();
+    @Mixin private final OutputOption output = new OutputOption();
+    @Mixin private final SpendOptions spending = new SpendOptions();
+
+    @Parameters(
+            index = "0",
+            paramLabel = "ADDRESS",
+            description = "The recipient: an address, or a link from time-cli request.")
+    private String receiver = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "AMOUNT",
+            description =
+                    "TIME as an exact decimal, such as 12.5, or all. Default: the amount in the link.")
+    private String amount = "";
+
+    @Parameters(
+            index = "2..*",
+            paramLabel = "ADDRESS AMOUNT",
+            description = "More recipients of the same payment.")
+    private List<String> others = new ArrayList<>();
+
+    @Option(
+            names = "--id",
+            paramLabel = "KEY",
+            description =
+                    "Makes the command idempotent: this wallet file pays each KEY once, however often it is repeated.")
+    private Optional<String> id = Optional.empty();
+
+    public Send(CliContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Order request = request();
+        try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
+            online.sync().await(spending.timeout());
+            Account account = online.account();
+            boolean repeated = id.flatMap(online.wallet()::order).isPresent();
+            List<Hash> equal = repeated ? List.of() : account.pendingLike(request);
+            Map<Hash, SpendOutcome> decided = spending.isDryRun() ? Map.of() : online.settle();
+            checkForDuplicate(equal, decided);
+            Account.Quote quote = account.quote(request);
+            // A repeated request that leaves nothing to sign costs nothing, so skip the prompt.
+            boolean signs = !quote.plan().drafts().isEmpty();
+            if ((signs || spending.isDryRun())
+                    && !spending.approve(
+                            cost(quote, online.wallet().book()),
+                            quote.plan().fee(),
+                            context.terminal(),
+                            output)) {
+                return ExitCode.OK.number();
+            }
+            Instant start = context.clock().instant();
+            Account.Receipt receipt = account.send(quote, spending.timeout());
+            ObjectNode details =
+                    JsonNodeFactory.instance
+                            .objectNode()
+                            .put("amount", Amounts.decimal(receipt.order().amount()));
+            id.ifPresent(key -> details.put("id", key).put("repeated", !signs));
+            return new SpendReport(
+                            receipt.outcomes(),
+                            receipt.order().fee(),
+                            Duration.between(start, context.clock().instant()))
+                    .print(
+                            online,
+                            output,
+                            details,
+                            signs
+                                    ? unsentRemark(quote)
+                                    : "; signed by an earlier command with this id");
+        }
+    }
+
+    private Order request() {
+        if (others.size() % 2 != 0) {
+            throw CommandException.badInput(
+                    "\""
+                            + others.getLast()
+                            + "\" has no amount: give an ADDRESS and an AMOUNT for each recipient");
+        }
+        try {
+            PaymentRequest first = PaymentRequest.parse(receiver);
+            if (isEverything(amount) && others.isEmpty() && first.amount().isEmpty()) {
+                return Order.sweep(id, first.to());
+            }
+            List<Recipient> recipients = new ArrayList<>(List.of(recipient(first, amount)));
+            for (int i = 0; i < others.size(); i += 2) {
+                recipients.add(recipient(PaymentRequest.parse(others.get(i)), others.get(i + 1)));
+            }
+            return Order.pay(id, recipients);
+        } catch (IllegalArgumentException e) {
+            throw CommandException.badInput(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static boolean isEverything(String amount) {
+        return amount.strip().equalsIgnoreCase(EVERYTHING);
+    }
+
+    private static Recipient recipient(PaymentRequest request, String amount) {
+        if (amount.isBlank()) {
+            return new Recipient(
+                    request.to(),
+                    request.amount()
+                            .orElseThrow(() ->
+                                    CommandException.badInput(
+                                            "give an amount to send: TIME, such as 12.5, or all")));
+        }
+        Optional<Long> given =
+                isEverything(amount) ? Optional.empty() : Optional.of(InputParser.amount(amount));
+        if (request.amount().isPresent() && !request.amount().equals(given)) {
+            throw CommandException.badInput(
+                    "the link asks for "
+                            + Amounts.text(request.amount().get())
+                            + " TIME: leave the amount out, or give the address alone");
+        }
+        return new Recipient(
+                request.to(),
+                given.orElseThrow(
+                        () -> CommandException.badInput("all can be sent to one recipient only")));
+    }
+
+    /** Stops a user who retries a pending payment from paying twice. A new ID signals an intended second payment. */
+    private void checkForDuplicate(List<Hash> equal, Map<Hash, SpendOutcome> decided) {
+        List<Hash> alive =
+                equal.stream()
+                        .filter(txid -> !(decided.get(txid) instanceof SpendOutcome.Failed))
+                        .toList();
+        if (alive.isEmpty()) {
+            return;
+        }
+        Optional<Hash> pending =
+                alive.stream().filter(txid -> !decided.containsKey(txid)).findFirst();
+        String found =
+                pending.map(txid -> "an equal payment is pending as " + txid)
+                        .orElse(
+                                "an equal payment was pending and is now final as "
+                                        + alive.getFirst());
+        if (id.isEmpty() && !spending.isDryRun()) {
+            throw CommandException.badInput(
+                    found
+                            + "; nothing more was sent. "
+                            + (pending.isPresent() ? "time-cli wallet resend completes it. " : "")
+                            + "To pay a second time, give a new --id");
+        }
+        context.terminal().printErr(found);
+    }
+
+    private static ObjectNode cost(Account.Quote quote, AddressBook book) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        List<Recipient> recipients = quote.order().recipients();
+        if (recipients.size() == 1) {
+            name(recipients.getFirst(), book, json);
+        } else {
+            ArrayNode list = json.putArray("recipients");
+            recipients.forEach(one ->
+                    name(one, book, list.addObject()).put("amount", Amounts.decimal(one.amount())));
+        }
+        PaymentPlan plan = quote.plan();
+        json.put("amount", Amounts.decimal(plan.amount()))
+                .put("fee", Amounts.decimal(plan.fee()))
+                .put("change", Amounts.decimal(plan.change()))
+                .put("left", Amounts.decimal(quote.left()));
+        return plan.drafts().size() == 1 ? json : json.put("transactions", plan.drafts().size());
+    }
+
+    private static ObjectNode name(Recipient recipient, AddressBook book, ObjectNode json) {
+        json.put("to", recipient.address().toString());
+        book.label(recipient.address()).ifPresent(label -> json.put("label", label));
+        return json;
+    }
+
+    private static String unsentRemark(Account.Quote quote) {
+        long held = quote.holdings().total() - quote.holdings().sum(Holdings.State.SPENDABLE);
+        return quote.order().sweep() && held > 0
+                ? "; "
+                        + Amounts.text(held)
+                        + " TIME are pending, locked or frozen and were not sent: see time-cli wallet balance"
+                : "";
+    }
+}

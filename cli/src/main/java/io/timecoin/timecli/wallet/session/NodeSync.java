@@ -1,0 +1,96 @@
+package io.timecoin.timecli.wallet.session;
+
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.status.NodeStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Checks that a node is synced, because one that is behind shows a stale balance and misses payments. */
+public record NodeSync(CliContext context, RpcClient client) {
+    /** Enough for a node that has just restarted. */
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    /**
+     * Waits for a node that is syncing. Warns of one without peers, which cannot know whether it is behind.
+     *
+     * @throws CommandException if it has not caught up in time, or cannot without manual action
+     */
+    public void await(Duration timeout) throws RpcException, InterruptedException {
+        synced(timeout).flatMap(NodeSync::problem).ifPresent(this::warn);
+    }
+
+    /** As {@link #await}, but also refuses a node without peers: for results that are stored. */
+    public void require() throws RpcException, InterruptedException {
+        Optional<String> problem = synced(DEFAULT_TIMEOUT).flatMap(NodeSync::problem);
+        if (problem.isPresent()) {
+            throw refusal(problem.get());
+        }
+    }
+
+    /** Warns at once if the node may be behind, and returns whether it has caught up. */
+    public boolean check() throws RpcException, InterruptedException {
+        Optional<String> problem = status().flatMap(NodeSync::problem);
+        problem.ifPresent(this::warn);
+        return problem.isEmpty();
+    }
+
+    private Optional<NodeStatus> synced(Duration timeout)
+            throws RpcException, InterruptedException {
+        Instant deadline = context.clock().instant().plus(timeout);
+        Optional<NodeStatus> status = status();
+        while (status.isPresent() && !status.get().synced()) {
+            NodeStatus behind = status.get();
+            if (behind.halted().isPresent()
+                    || behind.readiness().conflicts()
+                    || !context.clock().instant().isBefore(deadline)) {
+                throw refusal(problem(behind).orElseThrow());
+            }
+            Thread.sleep(POLL_INTERVAL);
+            status = status();
+        }
+        return status;
+    }
+
+    private static Optional<String> problem(NodeStatus status) {
+        long height = status.chain().height();
+        if (!status.synced()) {
+            return Optional.of(
+                    "the node is not synced, at height %d: it %s"
+                            .formatted(height, status.readiness().reason()));
+        }
+        return status.peers().isEmpty() && !status.readiness().ready()
+                ? Optional.of("the node has no peers, so it may be behind at height " + height)
+                : Optional.empty();
+    }
+
+    /** Returns the node's status; empty behind a proxy that forwards only JSON-RPC. */
+    private Optional<NodeStatus> status() throws RpcException, InterruptedException {
+        try {
+            return Optional.of(client.status());
+        } catch (RpcException e) {
+            if (!e.reason().startsWith("HTTP_") && !e.reason().equals(RpcException.MALFORMED)) {
+                throw e;
+            }
+            warn(
+                    "cannot tell whether the node is synced, because GET /status failed with "
+                            + e.reason());
+            return Optional.empty();
+        }
+    }
+
+    private void warn(String problem) {
+        context.terminal().printErr("warning: " + problem + "; recent payments may be missing");
+    }
+
+    private static CommandException refusal(String problem) {
+        return CommandException.notFound(
+                problem
+                        + ". Nothing was changed; try again later, or choose another node with --rpc-url");
+    }
+}

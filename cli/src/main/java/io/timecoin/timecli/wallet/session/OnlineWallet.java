@@ -1,0 +1,126 @@
+package io.timecoin.timecli.wallet.session;
+
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.timecli.option.NodeOptions;
+import io.timecoin.wallet.Account;
+import io.timecoin.wallet.AddressScan;
+import io.timecoin.wallet.NodeException;
+import io.timecoin.wallet.Outbox;
+import io.timecoin.wallet.Pace;
+import io.timecoin.wallet.SpendOutcome;
+import io.timecoin.wallet.Wallet;
+import io.timecoin.wallet.WalletException;
+import io.timecoin.wallet.WalletFile;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Pairs an open wallet with a node of its network for the duration of one command. */
+public record OnlineWallet(
+        CliContext context,
+        WalletFile file,
+        RpcClient client,
+        RpcWalletNode node,
+        Consumer<String> progress,
+        boolean ownsFile)
+        implements AutoCloseable {
+    /** Opens the wallet and connects; rejects a node of another network. */
+    public static OnlineWallet open(CliContext context, WalletOptions wallet, NodeOptions options)
+            throws WalletException, IOException, RpcException, InterruptedException {
+        WalletFile file = wallet.open(context);
+        try {
+            return connect(context, file, options, true);
+        } catch (RpcException | InterruptedException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Connects an already open wallet, which {@link #close} leaves open. */
+    public static OnlineWallet connect(CliContext context, WalletFile file, NodeOptions options)
+            throws RpcException, InterruptedException {
+        return connect(context, file, options, false);
+    }
+
+    private static OnlineWallet connect(
+            CliContext context, WalletFile file, NodeOptions options, boolean ownsFile)
+            throws RpcException, InterruptedException {
+        RpcClient client = options.client(context, file.wallet());
+        try {
+            NetworkIdentity.of(client).require(file.wallet());
+        } catch (RpcException | InterruptedException | RuntimeException e) {
+            client.close();
+            throw e;
+        }
+        ProgressReporter progress = new ProgressReporter(context);
+        return new OnlineWallet(
+                context, file, client, new RpcWalletNode(client, progress), progress, ownsFile);
+    }
+
+    public Wallet wallet() {
+        return file.wallet();
+    }
+
+    public NodeSync sync() {
+        return new NodeSync(context, client);
+    }
+
+    public AddressScan scan() {
+        return new AddressScan(node, progress);
+    }
+
+    /**
+     * Adds used addresses that the wallet lacks because it was restored from an older copy.
+     *
+     * @param wanted the number of addresses that are about to be issued
+     */
+    public void discoverUsedAddresses(int wanted)
+            throws NodeException, InterruptedException, IOException {
+        int before = wallet().derived();
+        int count = scan().countIfOutdated(wallet(), wanted);
+        if (count > before) {
+            file.update(content -> content.withDerived(count));
+            context.terminal()
+                    .printErr(
+                            "added %d addresses that another copy of this wallet has handed out"
+                                    .formatted(count - before));
+        }
+    }
+
+    /** Derives every key, so a command calls this once. */
+    public Account account() {
+        return new Account(file, node, Pace.of(context.clock()), progress);
+    }
+
+    public Outbox outbox() {
+        return new Outbox(file, node, Pace.of(context.clock()), progress);
+    }
+
+    /** Drops the pending transactions that are decided, and reports those that failed. */
+    public Map<Hash, SpendOutcome> settle()
+            throws NodeException, InterruptedException, IOException {
+        Map<Hash, SpendOutcome> decided = outbox().settle();
+        decided.forEach((txid, outcome) -> {
+            if (outcome instanceof SpendOutcome.Failed(String reason)) {
+                context.terminal()
+                        .printErr(
+                                "the earlier transaction "
+                                        + txid
+                                        + " has failed and paid nothing: "
+                                        + reason);
+            }
+        });
+        return decided;
+    }
+
+    @Override
+    public void close() throws IOException {
+        client.close();
+        if (ownsFile) {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,251 @@
+package io.timecoin.timecli.wallet.session;
+
+import io.timecoin.api.Call;
+import io.timecoin.api.Calls;
+import io.timecoin.api.Results;
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletCalls;
+import io.timecoin.node.certificate.commit.Refusal;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.wallet.ChainHistory;
+import io.timecoin.wallet.Coin;
+import io.timecoin.wallet.DepositCursor;
+import io.timecoin.wallet.NodeException;
+import io.timecoin.wallet.WalletNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/** Adapts a node's JSON-RPC API to the wallet, falling back to the older methods for a node of release 1.0.0. */
+public final class RpcWalletNode implements WalletNode, ChainHistory {
+    private final RpcClient client;
+    private final Consumer<String> progress;
+    private boolean listsHeldCoins = true;
+
+    private interface RpcQuery<T> {
+        T run() throws RpcException, InterruptedException;
+    }
+
+    public RpcWalletNode(RpcClient client, Consumer<String> progress) {
+        this.client = client;
+        this.progress = progress;
+    }
+
+    /** Splits addresses into batches of the maximum size for one call. */
+    static List<List<Address>> batches(Collection<Address> addresses) {
+        return addresses.stream().gather(Gatherers.windowFixed(WalletCalls.MAX_ADDRESSES)).toList();
+    }
+
+    /** False once the node has turned out to list spendable coins only. */
+    public boolean listsHeldCoins() {
+        return listsHeldCoins;
+    }
+
+    @Override
+    public List<Output> outputs(Collection<Address> owners)
+            throws NodeException, InterruptedException {
+        List<Output> outputs = new ArrayList<>();
+        for (List<Address> batch : batches(owners)) {
+            List<Output> page = List.of();
+            do {
+                if (!outputs.isEmpty()) {
+                    progress.accept("listing coins: " + outputs.size() + " so far");
+                }
+                Optional<OutPoint> after =
+                        page.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(page.getLast().coin().outpoint());
+                page = query(() -> page(batch, after));
+                outputs.addAll(page);
+            } while (page.size() == Calls.UNSPENT_PAGE);
+        }
+        return outputs;
+    }
+
+    private List<Output> page(List<Address> owners, Optional<OutPoint> after)
+            throws RpcException, InterruptedException {
+        if (listsHeldCoins) {
+            try {
+                return client.call(WalletCalls.outputs(owners, after)).stream()
+                        .map(RpcWalletNode::output)
+                        .toList();
+            } catch (RpcException e) {
+                if (!WalletCalls.isUnsupported(e)) {
+                    throw e;
+                }
+                listsHeldCoins = false;
+            }
+        }
+        return client.call(Calls.unspent(owners, 0, after)).stream()
+                .map(one -> new Output(coin(one), Optional.empty()))
+                .toList();
+    }
+
+    private static Output output(WalletCalls.HeldOutput held) {
+        return new Output(
+                coin(held.output()),
+                held.spend()
+                        .<Hold>map(spend -> new Hold.Spend(spend.txid(), spend.since()))
+                        .or(() -> held.masternode().map(Hold.Collateral::new)));
+    }
+
+    private static Coin coin(Results.Unspent output) {
+        return new Coin(output.outpoint(), output.units(), output.owner());
+    }
+
+    @Override
+    public boolean anyUsed(List<Address> addresses) throws NodeException, InterruptedException {
+        // UTXOs reveal what history does not: payments in no block yet, or older than a snapshot.
+        return query(() -> hasHistory(addresses) || !page(addresses, Optional.empty()).isEmpty());
+    }
+
+    private boolean hasHistory(List<Address> addresses) throws RpcException, InterruptedException {
+        try {
+            return !client.call(WalletCalls.transfers(addresses, Optional.empty(), 1, true))
+                    .transfers()
+                    .isEmpty();
+        } catch (RpcException e) {
+            if (!WalletCalls.isUnsupported(e)) {
+                throw e;
+            }
+        }
+        for (Address address : addresses) {
+            if (!client.call(Calls.history(address, 1, Optional.empty())).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Falls back to the first rule set if the node does not report one: its fee suffices on any chain. */
+    @Override
+    public RuleSet rules() throws NodeException, InterruptedException {
+        try {
+            return RuleSet.of(client.call(Calls.rules()).inForce()).orElse(RuleSet.NEWEST);
+        } catch (RpcException e) {
+            if (WalletCalls.isUnsupported(e)) {
+                return RuleSet.FIRST;
+            }
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public Optional<Refusal> submit(Transaction transaction)
+            throws NodeException, InterruptedException {
+        try {
+            client.call(Calls.send(transaction).asJson());
+            return Optional.empty();
+        } catch (RpcException e) {
+            if (e.code() == 0) {
+                throw failure(e);
+            }
+            Refusal.Kind kind =
+                    switch (e.reason()) {
+                        case "INVALID" -> Refusal.Kind.INVALID;
+                        case "CONFLICT", "UNKNOWN_INPUT" -> Refusal.Kind.INPUT;
+                        default -> Refusal.Kind.TEMPORARY;
+                    };
+            return Optional.of(
+                    new Refusal(kind, e.getMessage() + " (" + e.code() + " " + e.reason() + ")"));
+        }
+    }
+
+    @Override
+    public WalletNode.Status status(Hash txid) throws NodeException, InterruptedException {
+        return query(() -> client.find(Calls.transaction(txid)))
+                .map(known ->
+                        known.state() == Results.KnownTransaction.State.PENDING
+                                ? WalletNode.Status.PENDING
+                                : WalletNode.Status.FINAL)
+                .orElse(WalletNode.Status.UNKNOWN);
+    }
+
+    @Override
+    public Optional<Hash> finalSpender(OutPoint output) throws NodeException, InterruptedException {
+        return query(() -> client.find(Calls.outputState(output)))
+                .flatMap(Results.OutputState::finalSpender);
+    }
+
+    @Override
+    public boolean isPruned() throws NodeException, InterruptedException {
+        return findIfServed(Calls.isPruned()).orElse(false);
+    }
+
+    @Override
+    public boolean hasOutput(OutPoint output) throws NodeException, InterruptedException {
+        return query(() -> client.find(Calls.outputState(output))).isPresent();
+    }
+
+    @Override
+    public long height() throws NodeException, InterruptedException {
+        return query(() -> client.call(Calls.blockCount()));
+    }
+
+    @Override
+    public Optional<Hash> blockHash(long height) throws NodeException, InterruptedException {
+        return findIfServed(Calls.blockHash(height));
+    }
+
+    @Override
+    public Page received(Collection<Address> owners, Optional<DepositCursor> after)
+            throws NodeException, InterruptedException {
+        Optional<WalletCalls.Cursor> start =
+                after.map(cursor -> new WalletCalls.Cursor(cursor.height(), cursor.position()));
+        WalletCalls.TransferPage page =
+                query(() -> new TransferReader(client, owners, progress).after(start));
+        return new Page(
+                page.transfers().stream().flatMap(RpcWalletNode::received).toList(),
+                cursor(page.cursor().orElseThrow()));
+    }
+
+    private static Stream<Received> received(WalletCalls.Transfer transfer) {
+        return transfer.received().stream()
+                .map(output ->
+                        new Received(
+                                cursor(transfer.cursor()),
+                                new Coin(
+                                        new OutPoint(transfer.txid(), output.vout()),
+                                        output.units(),
+                                        output.address()),
+                                transfer.senders(),
+                                output.masternode().isPresent()));
+    }
+
+    private static DepositCursor cursor(WalletCalls.Cursor place) {
+        return new DepositCursor(place.height(), place.position(), Optional.empty());
+    }
+
+    /** Like {@code find}, but also empty if {@code rpc.methods} disables the method. */
+    private <T> Optional<T> findIfServed(Call<T> call) throws NodeException, InterruptedException {
+        try {
+            return client.find(call);
+        } catch (RpcException e) {
+            if (e.isUnknownMethod()) {
+                return Optional.empty();
+            }
+            throw failure(e);
+        }
+    }
+
+    private static <T> T query(RpcQuery<T> question) throws NodeException, InterruptedException {
+        try {
+            return question.run();
+        } catch (RpcException e) {
+            throw failure(e);
+        }
+    }
+
+    private static NodeException failure(RpcException cause) {
+        return new NodeException(String.valueOf(cause.getMessage()), cause);
+    }
+}

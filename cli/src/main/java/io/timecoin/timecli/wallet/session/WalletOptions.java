@@ -1,0 +1,125 @@
+package io.timecoin.timecli.wallet.session;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timecli.option.InputFile;
+import io.timecoin.wallet.WalletException;
+import io.timecoin.wallet.WalletFile;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import picocli.CommandLine.Option;
+
+/** Defines the options that select a wallet file and the source of its passphrase. */
+public final class WalletOptions {
+    /** Prompt for a possibly garbled passphrase; see {@link WalletFile#open(Path, char[], BooleanSupplier)}. */
+    private static final String REPEAT_PROMPT = "Repeat the passphrase to re-encrypt the wallet: ";
+
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
+
+    @Option(
+            names = {"-w", "--wallet"},
+            paramLabel = "FILE",
+            defaultValue = "${env:TIME_WALLET}",
+            description =
+                    "The wallet file. Default: TIME_WALLET, or $XDG_DATA_HOME/time-cli/wallet.")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description =
+                    "A file whose first line is the passphrase. Default: TIME_WALLET_PASSPHRASE, or a prompt.")
+    private Optional<Path> passphraseFile = Optional.empty();
+
+    /** Returns the path of the wallet file. */
+    public Path file(CliContext context) {
+        return file.orElseGet(
+                () -> context.directories().dataHome().resolve("time-cli").resolve("wallet"));
+    }
+
+    /** Opens the wallet, and waits for as long as another program has it open. */
+    public WalletFile open(CliContext context)
+            throws WalletException, IOException, InterruptedException {
+        Optional<char[]> given = given();
+        char[] passphrase = given.orElseGet(() -> prompt("Passphrase: "));
+        try {
+            WalletFile opened =
+                    openWhenFree(
+                            context,
+                            passphrase,
+                            () ->
+                                    given.isPresent()
+                                            || Arrays.equals(passphrase, prompt(REPEAT_PROMPT)));
+            if (opened.renewed()) {
+                context.terminal()
+                        .printErr(
+                                file(context)
+                                        + " was encrypted under this passphrase in another encoding;"
+                                        + " it has been re-encrypted, and now opens in any locale");
+            }
+            return opened;
+        } finally {
+            Arrays.fill(passphrase, '\0');
+        }
+    }
+
+    private WalletFile openWhenFree(CliContext context, char[] passphrase, BooleanSupplier certain)
+            throws WalletException, IOException, InterruptedException {
+        for (boolean first = true; ; first = false) {
+            try {
+                return WalletFile.open(file(context), passphrase, certain);
+            } catch (WalletException e) {
+                if (e.reason() != WalletException.Reason.IN_USE) {
+                    throw e;
+                }
+            }
+            if (first) {
+                context.terminal()
+                        .printErr(
+                                "waiting for another program that has " + file(context) + " open");
+            }
+            Thread.sleep(RETRY_INTERVAL);
+        }
+    }
+
+    /** Returns a new wallet's passphrase; a prompt asks for it twice. */
+    public char[] newPassphrase() throws IOException {
+        Optional<char[]> given = given();
+        return given.isPresent() ? given.get() : promptTwice();
+    }
+
+    public static char[] promptTwice() {
+        char[] once = prompt("New passphrase: ");
+        char[] again = prompt("Repeat the passphrase: ");
+        if (!Arrays.equals(once, again)) {
+            throw CommandException.badInput("the two passphrases differ; nothing was changed");
+        }
+        return once;
+    }
+
+    private Optional<char[]> given() throws IOException {
+        return passphraseFile.isPresent()
+                ? Optional.of(firstLine(passphraseFile.get()))
+                : PassphraseVariable.read().map(String::toCharArray);
+    }
+
+    public static char[] firstLine(Path file) throws IOException {
+        return InputFile.text(file).lines().findFirst().orElse("").toCharArray();
+    }
+
+    private static char[] prompt(String prompt) {
+        return Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .map(console -> console.readPassword(prompt))
+                .orElseThrow(() ->
+                        CommandException.badInput(
+                                "no passphrase: give --passphrase-file, set "
+                                        + PassphraseVariable.NAME
+                                        + ", or run this in a terminal"));
+    }
+}

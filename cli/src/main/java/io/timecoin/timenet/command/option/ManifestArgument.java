@@ -1,0 +1,56 @@
+package io.timecoin.timenet.command.option;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.platform.Masternodes;
+import io.timecoin.operator.rollout.reconcile.ReconcileInput;
+import io.timecoin.timenet.platform.ManifestLoader;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Parameters;
+
+/** The {@code FILE} argument, which names a TimeNetwork manifest. */
+public final class ManifestArgument {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description =
+                    "A TimeNetwork manifest. Default for a network that does not exist yet: manifests/networks/testnet.yaml.")
+    private Optional<Path> file = Optional.empty();
+
+    public boolean isGiven() {
+        return file.isPresent();
+    }
+
+    /** Returns the given path, or the default manifest. */
+    public Path path(CliContext context) {
+        return file.orElseGet(() ->
+                context.checkout()
+                        .map(root -> root.resolve("manifests/networks/testnet.yaml"))
+                        .orElseThrow(() -> CommandException.badInput("name a FILE")));
+    }
+
+    /**
+     * Reads and validates the manifest.
+     *
+     * @param name overrides the network name in the manifest
+     */
+    public TimeNetwork read(CliContext context, Optional<String> name) {
+        TimeNetwork applied =
+                new ManifestLoader().read(path(context), context.terminal()::printErr);
+        name.ifPresent(applied.getMetadata()::setName);
+        return withSizeConfirmed(applied);
+    }
+
+    /** Confirms the size: only a patch, not a whole manifest, can drop pools unnoticed (rollouts.md, Scaling). */
+    private static TimeNetwork withSizeConfirmed(TimeNetwork network) {
+        String size = Integer.toString(Masternodes.of(network.getSpec()).size());
+        network.setMetadata(
+                network.getMetadata()
+                        .edit()
+                        .addToAnnotations(ReconcileInput.CONFIRMED_SIZE, size)
+                        .build());
+        return network;
+    }
+}

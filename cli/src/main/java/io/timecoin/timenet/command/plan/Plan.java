@@ -1,0 +1,50 @@
+package io.timecoin.timenet.command.plan;
+
+import io.timecoin.cli.Format;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.ManifestArgument;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.platform.Platform;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Implements {@code timenet plan}, which previews a change without applying it. */
+@Command(
+        name = "plan",
+        description =
+                "Previews timenet up: which masternodes are created, restarted and removed, the"
+                        + " waves, the estimated duration, and what cannot be rolled back.",
+        exitCodeOnInvalidInput = 1,
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:no changes",
+            "1:failed, or the file is invalid",
+            "2:there are changes",
+            "3:there is no such network or image",
+            "6:the plan could not be written",
+        })
+public final class Plan implements Callable<Integer> {
+    private final CliContext context;
+    @Mixin private final PlatformOption on = new PlatformOption();
+    @Mixin private final NetworkOption network = new NetworkOption();
+    @Mixin private final ManifestArgument file = new ManifestArgument();
+
+    @Option(
+            names = {"-o", "--output"},
+            description = "text or json.")
+    private Format format = Format.TEXT;
+
+    public Plan(CliContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        try (Platform platform = on.open(context)) {
+            return new PlanPrinter(context, format).show(platform, file, network.name());
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.timecoin.timenet.command.watch;
+
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.timenet.output.FirstStartNotice;
+import io.timecoin.timenet.output.Progress;
+import io.timecoin.timenet.output.StatusLines;
+import io.timecoin.timenet.platform.NetworkClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Polls a network until a wait condition is met, and prints its progress and events. */
+final class ProgressWatcher {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    /** How long to wait for a rollout's final event, which the operator may have failed to write. */
+    private static final Duration FINAL_EVENT_TIMEOUT = Duration.ofSeconds(10);
+
+    private final CliContext context;
+    private final NetworkClient network;
+    private final WaitCondition condition;
+    private final Instant since;
+    private final Progress progress;
+    private final Set<String> eventsShown;
+
+    /** Whether a wave event has been printed, but not yet the end of its rollout. */
+    private boolean finalEventPending;
+
+    private boolean usableNoticeShown;
+
+    /**
+     * Creates a watcher whose timeout starts now.
+     *
+     * @param told earlier events, which are not printed
+     */
+    ProgressWatcher(
+            CliContext context, NetworkClient network, WaitCondition condition, Set<String> told) {
+        this.context = context;
+        this.network = network;
+        this.condition = condition;
+        this.since = context.clock().instant();
+        this.progress = new Progress(context.terminal());
+        this.eventsShown = new HashSet<>(told);
+    }
+
+    /**
+     * Waits for the outcome. Interrupting the command does not cancel the change.
+     *
+     * @param farewell the message to print if the command is interrupted
+     */
+    Outcome watch(WaitLimit limit, String farewell) throws InterruptedException {
+        Thread interrupted = new Thread(() -> progress.printLine(farewell));
+        Runtime.getRuntime().addShutdownHook(interrupted);
+        try {
+            return pollUntilDone(limit);
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(interrupted);
+            progress.clear();
+        }
+    }
+
+    private Outcome pollUntilDone(WaitLimit limit) throws InterruptedException {
+        Instant end = since.plus(limit.time());
+        while (true) {
+            TimeNetwork desired = network.desired();
+            TimeNetworkStatus status = network.status();
+            showEvents(status);
+            boolean current = network.isObservedSince(since);
+            Optional<Outcome> outcome =
+                    condition
+                            .superseded(desired)
+                            .or(() ->
+                                    current
+                                            ? condition.reached(
+                                                    desired, status, network.hasNoStoppedNodes())
+                                            : Optional.empty());
+            if (outcome.isPresent()) {
+                showLastEvents(status);
+                return outcome.get();
+            }
+            end = limit.extendDeadline(end, status);
+            if (context.clock().instant().isAfter(end)) {
+                return new Outcome.TimedOut(
+                        Duration.between(since, end), StatusLines.waitingFor(status));
+            }
+            Optional<String> abandoned = network.unmanagedReason();
+            if (abandoned.isPresent()) {
+                return new Outcome.Failed(abandoned.get());
+            }
+            if (current) {
+                showUsable(desired, status);
+                progress.show(
+                        StatusLines.progress(network.started(), network.masternodes(), status));
+            }
+            // Poll large networks less often: their status takes more CPU to parse.
+            Thread.sleep(POLL_INTERVAL.multipliedBy(1 + status.members().size() / 10));
+        }
+    }
+
+    private void showUsable(TimeNetwork desired, TimeNetworkStatus status) {
+        if (!usableNoticeShown) {
+            Optional<String> line =
+                    FirstStartNotice.usable(desired.getSpec(), status, context.clock().instant());
+            line.ifPresent(progress::printLine);
+            usableNoticeShown = line.isPresent();
+        }
+    }
+
+    /** The operator writes the final status first, and emits the event shortly afterwards. */
+    private void showLastEvents(TimeNetworkStatus status) throws InterruptedException {
+        boolean hasEnded = status.rollout() != null && status.rollout().completedAt() != null;
+        Instant end = context.clock().instant().plus(FINAL_EVENT_TIMEOUT);
+        do {
+            Thread.sleep(POLL_INTERVAL);
+            showEvents(status);
+        } while (hasEnded && finalEventPending && context.clock().instant().isBefore(end));
+    }
+
+    private void showEvents(TimeNetworkStatus status) {
+        for (String event : network.events()) {
+            if (eventsShown.add(event)) {
+                progress.printLine(StatusLines.event(event, status));
+                if (hasReason(event, EventReason.WAVE_STARTED, EventReason.WAVE_PASSED)) {
+                    finalEventPending = true;
+                } else if (hasReason(
+                        event,
+                        EventReason.ROLLOUT_COMPLETE,
+                        EventReason.ROLLED_BACK,
+                        EventReason.ROLLOUT_FAILED,
+                        EventReason.ROLLOUT_PAUSED)) {
+                    finalEventPending = false;
+                }
+            }
+        }
+    }
+
+    private static boolean hasReason(String event, EventReason... reasons) {
+        return Stream.of(reasons).anyMatch(reason -> event.contains(" " + reason.text() + ": "));
+    }
+}

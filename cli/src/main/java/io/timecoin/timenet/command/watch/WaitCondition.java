@@ -1,0 +1,154 @@
+package io.timecoin.timenet.command.watch;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.timenet.output.StatusLines;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The state that a command waits for a network to reach.
+ *
+ * @param isWanted whether a spec still requests that state; another client may have changed it
+ * @param rolledBackStart the start time of a rollout that was rolled back before this command, which does not retry it
+ */
+public record WaitCondition(
+        Predicate<TimeNetworkSpec> isWanted, Optional<Instant> rolledBackStart) {
+    /** Waits until all masternodes run this image. */
+    public static WaitCondition image(String image) {
+        return new WaitCondition(spec -> spec.image().equals(image), Optional.empty());
+    }
+
+    /** Waits until the image and masternodes match this spec. */
+    public static WaitCondition spec(TimeNetworkSpec asked) {
+        return new WaitCondition(
+                spec ->
+                        spec.image().equals(asked.image())
+                                && spec.masternodes().equals(asked.masternodes()),
+                Optional.empty());
+    }
+
+    /** Waits until the network runs, whatever its spec. */
+    public static WaitCondition running(TimeNetworkStatus before) {
+        return new WaitCondition(
+                _ -> true,
+                Optional.ofNullable(before.rollout())
+                        .filter(rollout -> rollout.step() == RolloutStep.ROLLED_BACK)
+                        .map(RolloutStatus::startedAt));
+    }
+
+    /** Returns an outcome if another change has superseded this one. */
+    Optional<Outcome> superseded(TimeNetwork desired) {
+        return isWanted.test(desired.getSpec())
+                ? Optional.empty()
+                : Optional.of(new Outcome.Superseded(desired.getSpec().image()));
+    }
+
+    /**
+     * Returns the outcome, or empty to keep waiting.
+     *
+     * @param whole false if a masternode was stopped manually; its handshakes are then not awaited
+     */
+    Optional<Outcome> reached(TimeNetwork desired, TimeNetworkStatus status, boolean whole) {
+        if (!isObserved(status, desired)) {
+            return Optional.empty();
+        }
+        if (desired.getSpec().hibernated()) {
+            return Optional.of(status)
+                    .filter(known -> known.phase() == Phase.HIBERNATED)
+                    .map(_ ->
+                            new Outcome.Held("the network is hibernated, as spec.hibernated asks"));
+        }
+        Optional<RolloutStatus> failed =
+                Optional.ofNullable(status.rollout())
+                        .filter(rollout -> hasFailed(rollout.step()))
+                        .filter(_ -> !isTrue(status, "RolloutComplete"));
+        boolean known = failed.filter(this::wasAlreadyRolledBack).isPresent();
+        boolean complete = status.phase() == Phase.RUNNING && isTrue(status, "RolloutComplete");
+        if (known || complete) {
+            boolean connected =
+                    isTrue(status, "Ready") && (!whole || isTrue(status, "HandshakesHealthy"));
+            return connected ? scaled(desired, status) : Optional.empty();
+        }
+        if (desired.getSpec().rollout().paused() && status.phase() == Phase.PAUSED) {
+            return Optional.of(new Outcome.Held("the rollout is held by spec.rollout.paused"));
+        }
+        Optional<Condition> waiting =
+                condition(status, "RolloutComplete")
+                        .filter(one ->
+                                Set.of("OutsideWindow", "QuorumLost").contains(one.getReason())
+                                        || (one.getReason().equals("AwaitingPromotion")
+                                                && !isPromoted(desired, status)));
+        if (waiting.isPresent()) {
+            return waiting.map(Condition::getMessage).map(Outcome.Held::new);
+        }
+        // Scaling continues after a rollback, so wait for it.
+        return failed.filter(rollout ->
+                        rollout.step() != RolloutStep.ROLLED_BACK
+                                || scaled(desired, status).isPresent())
+                .map(_ -> new Outcome.Failed(StatusLines.failure(status)));
+    }
+
+    /** Annotations do not change the generation, so the status may not reflect a promotion yet. */
+    private static boolean isPromoted(TimeNetwork desired, TimeNetworkStatus status) {
+        RolloutStatus rollout = status.rollout();
+        return rollout != null
+                && Promotions.isPromoted(rollout, desired.getMetadata().getAnnotations());
+    }
+
+    private boolean wasAlreadyRolledBack(RolloutStatus rollout) {
+        return rolledBackStart.filter(rollout.startedAt()::equals).isPresent();
+    }
+
+    /** A status from an older generation says nothing about the current spec. */
+    private static boolean isObserved(TimeNetworkStatus status, TimeNetwork desired) {
+        Long observed = status.observedGeneration();
+        return observed != null
+                && observed >= requireNonNullElse(desired.getMetadata().getGeneration(), 0L);
+    }
+
+    /** Returns empty while scaling is in progress, unless it needs manual action. */
+    private static Optional<Outcome> scaled(TimeNetwork desired, TimeNetworkStatus status) {
+        Optional<Condition> unfinished =
+                condition(status, "Scaled").filter(scaled -> scaled.getStatus().equals("False"));
+        if (unfinished.isEmpty()) {
+            return Optional.of(new Outcome.Done());
+        }
+        String reason = unfinished.get().getReason();
+        if (reason.equals("CollateralMissing") && desired.getSpec().chain().join() != null) {
+            // A joining network's funding address is new, so it cannot have been funded yet.
+            return Optional.of(
+                    new Outcome.Held(
+                            unfinished.get().getMessage()
+                                    + ". Send the coins to that address, and the masternodes register automatically"));
+        }
+        return reason.equals("Scaling")
+                ? Optional.empty()
+                : Optional.of(new Outcome.Failed(reason + ": " + unfinished.get().getMessage()));
+    }
+
+    private static boolean hasFailed(RolloutStep step) {
+        return switch (step) {
+            case PAUSED, ROLLED_BACK, FAILED -> true;
+            case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK, COMPLETE -> false;
+        };
+    }
+
+    private static boolean isTrue(TimeNetworkStatus status, String type) {
+        return condition(status, type).filter(one -> one.getStatus().equals("True")).isPresent();
+    }
+
+    private static Optional<Condition> condition(TimeNetworkStatus status, String type) {
+        return status.conditions().stream().filter(one -> type.equals(one.getType())).findFirst();
+    }
+}

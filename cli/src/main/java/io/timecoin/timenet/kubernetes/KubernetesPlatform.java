@@ -1,0 +1,225 @@
+package io.timecoin.timenet.kubernetes;
+
+import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
+import io.timecoin.operator.platform.kubernetes.TolerantJson;
+import io.timecoin.operator.rollout.ChangePlan;
+import io.timecoin.operator.rollout.Forecast;
+import io.timecoin.operator.rollout.StoredObservation;
+import io.timecoin.timenet.platform.ImageOverride;
+import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.platform.NetworkClient;
+import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.platform.ProposedChange;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The platform that runs networks in one namespace of a Kubernetes cluster. */
+public final class KubernetesPlatform implements Platform {
+    private static final String DEFAULT_NAMESPACE = "default";
+
+    private final CliContext context;
+    private final Cluster cluster;
+    private final Optional<String> namespace;
+    private @Nullable KubernetesClient client;
+
+    /**
+     * Creates a platform that connects on first use.
+     *
+     * @param namespace defaults to the namespace of the kubeconfig context
+     */
+    public KubernetesPlatform(CliContext context, Cluster cluster, Optional<String> namespace) {
+        this.context = context;
+        this.cluster = cluster;
+        this.namespace = namespace;
+    }
+
+    @Override
+    public String description() {
+        return cluster.description() + ", namespace " + namespace();
+    }
+
+    private String namespace() {
+        return namespace
+                .or(() -> Optional.ofNullable(cluster.config().getNamespace()))
+                .orElse(DEFAULT_NAMESPACE);
+    }
+
+    private KubernetesClient client() {
+        KubernetesClient connected = client;
+        if (connected == null) {
+            Config config = cluster.config();
+            // The JDK's own TLS is slow in a short-lived JVM.
+            AmazonCorrettoCryptoProvider.install();
+            connected =
+                    new KubernetesClientBuilder()
+                            .withKubernetesSerialization(TolerantJson.serialization())
+                            .withConfig(config)
+                            .build();
+            client = connected;
+        }
+        return connected;
+    }
+
+    @Override
+    public List<NetworkClient> networks() {
+        if (!OperatorInstaller.isCrdInstalled(client())) {
+            return List.of();
+        }
+        return client()
+                .resources(StoredNetwork.class)
+                .inNamespace(namespace())
+                .list()
+                .getItems()
+                .stream()
+                .map(network -> network.getMetadata().getName())
+                .sorted()
+                .map(this::named)
+                .toList();
+    }
+
+    /**
+     * Forwards a local port to a network's console.
+     *
+     * @param port 0 selects any free port
+     */
+    public ForwardedConsole console(Optional<String> name, int port) {
+        return new ForwardedConsole(client(), network(name).desired(), port);
+    }
+
+    public ClusterOperator operator() {
+        return new ClusterOperator(client());
+    }
+
+    private NetworkClient named(String name) {
+        return new ClusterNetwork(context, cluster, client(), namespace(), name);
+    }
+
+    @Override
+    public NetworkClient createOrUpdate(TimeNetwork applied, String source) {
+        cluster.start();
+        String name = applied.getMetadata().getName();
+        TimeNetwork wanted =
+                withRegistry(
+                        resource(name)
+                                .map(known -> change(known, applied, source))
+                                .orElse(applied));
+        prepare(wanted.getSpec().image());
+        ensureNamespace();
+        apply(wanted, applied.getSpec().image());
+        return named(name);
+    }
+
+    /** Prefixes the image with the {@code --registry} value, unless its name already has a slash. */
+    private TimeNetwork withRegistry(TimeNetwork network) {
+        String image = network.getSpec().image();
+        return cluster.registry()
+                .filter(_ -> image.indexOf('/') < 0)
+                .map(registry -> new ManifestLoader().withImage(network, registry + "/" + image))
+                .orElse(network);
+    }
+
+    @Override
+    public ProposedChange propose(TimeNetwork applied, String source) {
+        String name = applied.getMetadata().getName();
+        Optional<TimeNetwork> known = resource(name);
+        TimeNetwork wanted =
+                withRegistry(known.map(old -> change(old, applied, source)).orElse(applied));
+        ChangePlan plan =
+                known.map(_ -> named(name).forecast(wanted))
+                        .orElseGet(() -> {
+                            Instant now = context.clock().instant();
+                            return Forecast.of(
+                                    wanted,
+                                    StoredObservation.of(wanted, wanted, now),
+                                    TimeNetworkStatus.builder().build(),
+                                    now,
+                                    false);
+                        });
+        return ProposedChange.of(known, wanted, plan);
+    }
+
+    /** Loads the operator and node images, and installs the operator. */
+    private void prepare(String image) {
+        ClusterImages images = new ClusterImages(context, cluster, client());
+        images.require(OperatorSource.PLAIN);
+        images.require(ImageReference.parse(image));
+        new OperatorInstaller(context, cluster, client()).ensure();
+    }
+
+    @Override
+    public Optional<NetworkClient> resume(Optional<String> name) {
+        cluster.start();
+        Optional<NetworkClient> known = find(name);
+        known.ifPresent(
+                network -> prepare(ImageOverride.current(network.desired(), network.status())));
+        return known;
+    }
+
+    private Optional<TimeNetwork> resource(String name) {
+        if (!OperatorInstaller.isCrdInstalled(client())) {
+            return Optional.empty();
+        }
+        StoredNetwork stored =
+                client().resources(StoredNetwork.class)
+                        .inNamespace(namespace())
+                        .withName(name)
+                        .get();
+        return Optional.ofNullable(stored).map(_ -> named(name).desired());
+    }
+
+    /** Validates on the client too, so that nothing is built or loaded for a change that would be rejected. */
+    private TimeNetwork change(TimeNetwork known, TimeNetwork file, String source) {
+        ManifestLoader manifests = new ManifestLoader();
+        TimeNetwork applied = ManifestLoader.preserveRecovery(known, file);
+        manifests.checkChange(known, applied, source);
+        Optional<String> before = Labels.findAnnotation(known, Labels.APPLIED_IMAGE);
+        String name = known.getMetadata().getName();
+        Optional<String> kept = ImageOverride.of(before, known, named(name).status(), applied);
+        kept.ifPresent(image -> context.terminal().printErr(ImageOverride.notice(name, image)));
+        return kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+    }
+
+    private void ensureNamespace() {
+        if (cluster.mayInstall() && client().namespaces().withName(namespace()).get() == null) {
+            client().resource(
+                            new NamespaceBuilder()
+                                    .withNewMetadata()
+                                    .withName(namespace())
+                                    .endMetadata()
+                                    .build())
+                    .create();
+        }
+    }
+
+    private void apply(TimeNetwork wanted, String imageInFile) {
+        wanted.setMetadata(
+                wanted.getMetadata()
+                        .edit()
+                        .withNamespace(namespace())
+                        .addToAnnotations(Labels.APPLIED_IMAGE, imageInFile)
+                        .build());
+        // The response may still hold an unreadable field that another manager owns.
+        StoredNetwork stored =
+                client().getKubernetesSerialization().convertValue(wanted, StoredNetwork.class);
+        client().resource(stored).fieldManager("timenet").forceConflicts().serverSideApply();
+    }
+
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+        }
+    }
+}

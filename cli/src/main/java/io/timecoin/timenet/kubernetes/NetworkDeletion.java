@@ -1,0 +1,155 @@
+package io.timecoin.timenet.kubernetes;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.Terminal;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.MasternodePool;
+import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
+import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.operator.platform.SharedChain;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.platform.kubernetes.SecretEntries;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Deletes a network from a cluster. {@code storage.reclaim} decides what is kept; a shared chain keeps more. */
+record NetworkDeletion(
+        KubernetesClient client, String namespace, TimeNetwork network, Terminal terminal) {
+    /** A short grace period is safe, because nodes always have their essential state on disk. */
+    private static final long STOP_SECONDS = 5;
+
+    /** Allows for Pods on a slow or unresponsive host. */
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    /**
+     * Deletes the network and waits until its Pods are gone.
+     *
+     * @param data whether to delete the volumes and keys too
+     * @return a message that describes the result
+     * @throws CommandException if data would be deleted without {@code data}, or deletion times out
+     */
+    String remove(boolean data) {
+        if (!data) {
+            requireAllRetained();
+        }
+        client.resource(network).withPropagationPolicy(DeletionPropagation.BACKGROUND).delete();
+        await("Pods", () -> deletePods() && hasNoPods());
+        if (!data) {
+            return name() + " is down; its volumes and keys are kept, and timenet up resumes it";
+        }
+        client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withLabel(Labels.NETWORK, name())
+                .delete();
+        Set<String> kept = SharedChain.of(network).isShared() ? keysWithCoins() : Set.of();
+        secrets()
+                .filter(secret -> !kept.contains(nameOf(secret)))
+                .forEach(secret -> client.resource(secret).delete());
+        client.configMaps().inNamespace(namespace).withLabel(Labels.NETWORK, name()).delete();
+        await("volume claims and keys", () -> hasNoData(kept));
+        if (!kept.isEmpty()) {
+            terminal.printErr(
+                    "keys that may own coins are kept in namespace %s, in the Secrets %s; time-cli wallet import FILE adds one to a wallet"
+                            .formatted(namespace, String.join(", ", kept)));
+        }
+        return name() + " is down and removed";
+    }
+
+    private String name() {
+        return network.getMetadata().getName();
+    }
+
+    /** The funding key and the masternodes' keys, unless the garbage collector is about to delete them. */
+    private Set<String> keysWithCoins() {
+        return secrets()
+                .filter(secret -> secret.getMetadata().getOwnerReferences().isEmpty())
+                .filter(secret -> SecretEntries.find(secret, Names.KEY_ENTRY).isPresent())
+                .filter(secret ->
+                        Labels.find(secret, Labels.TIER)
+                                .flatMap(Labels::tier)
+                                .filter(Tier.NONE::equals)
+                                .isEmpty())
+                .map(NetworkDeletion::nameOf)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Stream<Secret> secrets() {
+        return client
+                .secrets()
+                .inNamespace(namespace)
+                .withLabel(Labels.NETWORK, name())
+                .list()
+                .getItems()
+                .stream();
+    }
+
+    private static String nameOf(Secret secret) {
+        return secret.getMetadata().getName();
+    }
+
+    private void requireAllRetained() {
+        String lost =
+                network.getSpec().masternodes().stream()
+                        .filter(pool ->
+                                SharedChain.of(network).reclaim(pool) == ReclaimPolicy.DELETE)
+                        .map(MasternodePool::name)
+                        .collect(Collectors.joining(", "));
+        if (!lost.isEmpty()) {
+            throw CommandException.badInput(
+                    "deleting the network would delete the chain and keys of the pools %s (storage.reclaim is Delete); pass --data to confirm, or set storage.reclaim: Retain to keep them"
+                            .formatted(lost));
+        }
+    }
+
+    private void await(String what, BooleanSupplier gone) {
+        if (!Poller.until(LIMIT, gone)) {
+            throw CommandException.failed(
+                    "%s of network %s are still there after %d s; kubectl -n %s get all,pvc,secret -l %s=%s shows them"
+                            .formatted(
+                                    what,
+                                    name(),
+                                    LIMIT.toSeconds(),
+                                    namespace,
+                                    Labels.NETWORK,
+                                    name()));
+        }
+    }
+
+    /** Shortens the grace period: masternodes would otherwise wait for each other to preserve the quorum. */
+    private boolean deletePods() {
+        client.pods()
+                .inNamespace(namespace)
+                .withLabel(Labels.NETWORK, name())
+                .withGracePeriod(STOP_SECONDS)
+                .delete();
+        return true;
+    }
+
+    private boolean hasNoPods() {
+        return client.pods()
+                .inNamespace(namespace)
+                .withLabel(Labels.NETWORK, name())
+                .list()
+                .getItems()
+                .isEmpty();
+    }
+
+    private boolean hasNoData(Set<String> kept) {
+        return client.persistentVolumeClaims()
+                        .inNamespace(namespace)
+                        .withLabel(Labels.NETWORK, name())
+                        .list()
+                        .getItems()
+                        .isEmpty()
+                && secrets().map(NetworkDeletion::nameOf).allMatch(kept::contains);
+    }
+}

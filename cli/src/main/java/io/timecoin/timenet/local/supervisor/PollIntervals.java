@@ -1,0 +1,28 @@
+package io.timecoin.timenet.local.supervisor;
+
+import java.time.Duration;
+
+/**
+ * How often the supervisor polls a network. The intervals grow with the work, so that a large network does not spend its CPU on
+ * being watched.
+ *
+ * @param nodes masternodes on this machine
+ */
+record PollIntervals(int nodes) {
+    /** Networks up to this size use the minimum intervals. */
+    private static final double SMALL = 20;
+
+    /** The time between two reconciles. It grows with the square, since each node's status lists every other node. */
+    Duration reconcile(Duration ofSmallNetwork) {
+        return times(ofSmallNetwork, Math.pow(nodes / SMALL, 2));
+    }
+
+    /** The time between two process checks, which delays each wave's restarts. */
+    Duration processCheck() {
+        return times(Duration.ofMillis(250), 2 * nodes / SMALL);
+    }
+
+    private static Duration times(Duration base, double factor) {
+        return factor > 1 ? Duration.ofMillis(Math.round((double) base.toMillis() * factor)) : base;
+    }
+}

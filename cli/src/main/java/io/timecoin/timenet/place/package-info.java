@@ -1,5 +1,0 @@
-/** The interfaces through which commands manage networks locally or on Kubernetes, and manifest loading. */
-@NullMarked
-package io.timecoin.timenet.place;
-
-import org.jspecify.annotations.NullMarked;

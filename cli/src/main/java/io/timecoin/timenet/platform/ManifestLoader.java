@@ -1,0 +1,221 @@
+package io.timecoin.timenet.platform;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.api.text.YamlText;
+import io.timecoin.cli.CommandException;
+import io.timecoin.crds.check.CheckResult;
+import io.timecoin.crds.check.Problem;
+import io.timecoin.crds.check.TimeNetworkChecker;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.node.text.TextDecoder;
+import io.timecoin.operator.platform.Masternodes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Loads and edits TimeNetwork manifests, and validates them as an API server would. */
+public final class ManifestLoader {
+    private static final String KIND = "TimeNetwork";
+
+    /** The size limit in bytes; a cluster rejects objects of even half this size. */
+    private static final int MAX_SIZE = 4 << 20;
+
+    private final TimeNetworkChecker checker = new TimeNetworkChecker();
+
+    /**
+     * Reads and validates the TimeNetwork in a file.
+     *
+     * @param notices receives a notice about other objects in the file, which are ignored
+     * @throws CommandException listing every problem with its field path
+     */
+    public TimeNetwork read(Path file, Consumer<String> notices) {
+        List<JsonNode> objects = objects(file);
+        List<JsonNode> networks =
+                objects.size() == 1
+                        ? objects
+                        : objects.stream().filter(object -> kind(object).equals(KIND)).toList();
+        if (networks.size() != 1) {
+            throw CommandException.badInput(
+                    file
+                            + (objects.isEmpty() ? " is empty" : " holds " + names(objects))
+                            + ": it must hold one "
+                            + KIND);
+        }
+        TimeNetwork network = accepted(file.toString(), checker.check(networks.getFirst()));
+        List<JsonNode> others =
+                objects.stream().filter(object -> !kind(object).equals(KIND)).toList();
+        if (!others.isEmpty()) {
+            notices.accept(
+                    names(others)
+                            + " of "
+                            + file
+                            + " is ignored: timenet applies the "
+                            + KIND
+                            + " only; kubectl apply -f applies all objects");
+        }
+        return network;
+    }
+
+    private static List<JsonNode> objects(Path file) {
+        try {
+            return YamlText.read(text(file), YamlText.Values.TYPES).stream()
+                    .flatMap(ManifestLoader::members)
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw CommandException.badInput(file + ": " + e.getMessage());
+        }
+    }
+
+    /** {@code kubectl get -o yaml} writes several objects as one list. */
+    private static Stream<JsonNode> members(JsonNode document) {
+        return kind(document).equals("List")
+                ? document.path("items").valueStream()
+                : Stream.of(document);
+    }
+
+    private static String kind(JsonNode object) {
+        return object.path("kind").asText();
+    }
+
+    private static String names(List<JsonNode> objects) {
+        return objects.stream()
+                .map(object -> kind(object) + " " + object.at("/metadata/name").asText())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Validates an update, including that immutable fields are unchanged. */
+    public TimeNetwork checkChange(TimeNetwork old, TimeNetwork changed, String source) {
+        return accepted(source, checker.checkUpdate(old, TimeNetworkCodec.toTree(changed)));
+    }
+
+    /** Lists every validation error of an update. */
+    public List<String> problemsOfChange(TimeNetwork old, TimeNetwork changed) {
+        return switch (checker.checkUpdate(old, TimeNetworkCodec.toTree(changed))) {
+            case CheckResult.Accepted _ -> List.of();
+            case CheckResult.Refused refused ->
+                    refused.problems().stream().map(Problem::toString).toList();
+        };
+    }
+
+    /** Returns a copy with another image. */
+    public TimeNetwork withImage(TimeNetwork network, String image) {
+        JsonNode tree = TimeNetworkCodec.toTree(network);
+        if (tree.path("spec") instanceof ObjectNode spec) {
+            spec.put("image", image);
+        }
+        return accepted("--image", checker.checkUpdate(network, tree));
+    }
+
+    /** Returns a copy with another {@code spec.endorse}. */
+    public TimeNetwork withEndorsed(TimeNetwork network, List<String> nodeIds) {
+        JsonNode tree = TimeNetworkCodec.toTree(network);
+        if (tree.path("spec") instanceof ObjectNode spec) {
+            nodeIds.forEach(spec.putArray("endorse")::add);
+        }
+        return accepted("spec.endorse", checker.checkUpdate(network, tree));
+    }
+
+    /** Returns a copy with an annotation set. */
+    public TimeNetwork withAnnotation(TimeNetwork network, String key, String value) {
+        JsonNode tree = TimeNetworkCodec.toTree(network);
+        tree.withObject("/metadata/annotations").put(key, value);
+        return accepted(key, checker.checkUpdate(network, tree));
+    }
+
+    /** Returns a copy with {@code spec.rollout.paused} set. */
+    public TimeNetwork withPaused(TimeNetwork network, boolean paused) {
+        JsonNode tree = TimeNetworkCodec.toTree(network);
+        if (tree.path("spec") instanceof ObjectNode spec) {
+            spec.withObjectProperty("rollout").put("paused", paused);
+        }
+        return accepted("spec.rollout.paused", checker.checkUpdate(network, tree));
+    }
+
+    /**
+     * Returns a copy without the lost masternodes. Their pools shrink and never reuse their names.
+     *
+     * @param lost masternode names; those that are not in the spec change no pool
+     */
+    public TimeNetwork withLost(TimeNetwork network, Collection<String> lost) {
+        ObjectNode tree = (ObjectNode) TimeNetworkCodec.toTree(network);
+        TimeNetworkSpec spec = network.getSpec();
+        for (Masternodes.Desired wanted : Masternodes.of(spec)) {
+            if (lost.contains(wanted.name())) {
+                ObjectNode pool =
+                        tree.withObject(
+                                "/spec/masternodes/" + spec.masternodes().indexOf(wanted.pool()));
+                pool.put("replicas", pool.path("replicas").asInt() - 1);
+            }
+        }
+        lost.stream()
+                .filter(name -> !spec.isLost(name))
+                .forEach(name -> tree.withArray("/spec/recovery/lost").add(name));
+        return accepted("spec.recovery.lost", checker.checkUpdate(network, tree));
+    }
+
+    /** Returns a copy whose nodes accept the given recovery. */
+    public TimeNetwork withAccepted(TimeNetwork network, String recovery) {
+        ObjectNode tree = (ObjectNode) TimeNetworkCodec.toTree(network);
+        if (!network.getSpec().acceptedRecoveries().contains(recovery)) {
+            tree.withArray("/spec/recovery/accepted").add(recovery);
+        }
+        return accepted("spec.recovery.accepted", checker.checkUpdate(network, tree));
+    }
+
+    /** Keeps the running {@code spec.recovery} if the manifest has none, like {@code kubectl apply}. */
+    public static TimeNetwork preserveRecovery(TimeNetwork running, TimeNetwork applied) {
+        if (running.getSpec().recovery() == null || applied.getSpec().recovery() != null) {
+            return applied;
+        }
+        JsonNode tree = TimeNetworkCodec.toTree(applied);
+        tree.withObject("/spec")
+                .set("recovery", TimeNetworkCodec.toTree(running).at("/spec/recovery"));
+        return TimeNetworkCodec.fromTree(tree);
+    }
+
+    /** Returns a copy with {@code spec.deregistered} set. */
+    public TimeNetwork withDeregistered(TimeNetwork network, boolean deregistered) {
+        JsonNode tree = TimeNetworkCodec.toTree(network);
+        if (tree.path("spec") instanceof ObjectNode spec) {
+            spec.put("deregistered", deregistered);
+        }
+        return accepted("spec.deregistered", checker.checkUpdate(network, tree));
+    }
+
+    private static String text(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(MAX_SIZE + 1);
+            if (content.length > MAX_SIZE) {
+                throw CommandException.badInput(
+                        file + ": more than the allowed " + MAX_SIZE + " bytes");
+            }
+            return TextDecoder.decode(content);
+        } catch (NoSuchFileException e) {
+            throw CommandException.badInput("there is no file " + file);
+        } catch (AccessDeniedException e) {
+            throw CommandException.badInput("no permission to read " + file);
+        } catch (IOException e) {
+            throw CommandException.badInput(file + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static TimeNetwork accepted(String source, CheckResult result) {
+        return switch (result) {
+            case CheckResult.Accepted accepted -> accepted.network();
+            case CheckResult.Refused refused ->
+                    throw CommandException.refused(
+                            source, refused.problems().stream().map(Problem::toString).toList());
+        };
+    }
+}

@@ -1,0 +1,112 @@
+package io.timecoin.timenet.platform;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.timecoin.cli.Table;
+import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.ChangePlan;
+import io.timecoin.timenet.load.Funds;
+import io.timecoin.timenet.output.ResourceText;
+import io.timecoin.timenet.output.StatusLines;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The client through which commands read and change one network, on any platform. */
+public interface NetworkClient {
+    String name();
+
+    /** Returns the network's folder or namespace. */
+    String location();
+
+    /** Returns the current desired state, with its generation. */
+    TimeNetwork desired();
+
+    /** Returns the stored status, which is empty before the first reconcile. */
+    TimeNetworkStatus status();
+
+    /** Whether the status reflects a poll after the given time. */
+    boolean isObservedSince(Instant time);
+
+    /** Plans the change to this desired state, which the caller has validated. */
+    ChangePlan forecast(TimeNetwork wanted);
+
+    /** Returns the events as {@code <time> <reason>: <message>} lines, oldest first. */
+    List<String> events();
+
+    /** Returns why no supervisor or operator manages the network; empty while one does. */
+    Optional<String> unmanagedReason();
+
+    /** Returns the network's state as one word for display. */
+    default String displayState() {
+        if (unmanagedReason().isPresent()) {
+            return started() == 0 ? "down" : "unsupervised";
+        }
+        return ResourceText.of(requireNonNullElse(status().phase(), Phase.PENDING));
+    }
+
+    /** Returns the status, without its stale health data if the network is unmanaged. */
+    default TimeNetworkStatus effectiveStatus() {
+        return unmanagedReason()
+                .map(why -> StatusLines.withoutHealth(status(), why))
+                .orElseGet(this::status);
+    }
+
+    /** Counts the masternodes that have a running process. */
+    long started();
+
+    /** Counts all masternodes. */
+    long masternodes();
+
+    /** Whether no masternode has been stopped manually. */
+    boolean hasNoStoppedNodes();
+
+    /** Returns a table with the current state of each masternode. */
+    Table table();
+
+    /** Returns the options that select this network, each with a leading space: {@code -n testnet}. */
+    String arguments();
+
+    /** Returns suggested next commands for the user. */
+    String hint();
+
+    /** Returns the current endpoints and credentials. */
+    NetworkAccess access();
+
+    /** Makes an image available on the network's platform, building it if possible. */
+    void require(ImageReference image);
+
+    /** Whether an image is known to be missing on the network's platform. */
+    boolean lacks(ImageReference image);
+
+    /** Stores a new desired state, which the caller has validated. */
+    void change(TimeNetwork wanted) throws IOException;
+
+    /** Sets one annotation of the network. */
+    void annotate(String key, String value) throws IOException;
+
+    /**
+     * Prints a masternode's log.
+     *
+     * @param follow whether to keep printing new lines until the command is interrupted
+     */
+    void showLog(String masternode, boolean follow) throws IOException, InterruptedException;
+
+    /** Returns the funds of a test network. The caller must close them. */
+    Funds funds();
+
+    /** Returns the running nodes. The caller must close the result. */
+    RunningNodes nodes();
+
+    /**
+     * Stops the network and waits until it is down.
+     *
+     * @param data whether to delete its chain data and keys too
+     * @return a message that describes the result
+     */
+    String shutDown(boolean data) throws InterruptedException;
+}

@@ -1,0 +1,130 @@
+package io.timecoin.timenet.recovery;
+
+import io.timecoin.node.certificate.recovery.RecoveryPlan;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Summarizes what a recovery keeps and risks, so that the owner can decide on it.
+ *
+ * @param plan empty while a survivor's statement is missing; only the current voters can then be counted
+ */
+record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan> plan) {
+
+    /** The maximum number of transaction IDs in one line. */
+    private static final int NAMED = 5;
+
+    List<Voter> survivors() {
+        return voters.all().stream().filter(voter -> !lost.contains(voter)).toList();
+    }
+
+    /** Why blocks and final payments may be lost, one reason per set of voters; empty if none can be. */
+    List<String> shortfalls() {
+        if (plan.isPresent()) {
+            return plan.get().shortfalls().stream().map(RecoveryAssessment::describe).toList();
+        }
+        int needed = voters.all().size() - voters.quorum() + 1;
+        return survivors().size() >= needed
+                ? List.of()
+                : List.of(
+                        "%d of %d voters survive, and %d are needed"
+                                .formatted(survivors().size(), voters.all().size(), needed));
+    }
+
+    private static String describe(RecoveryPlan.Shortfall gap) {
+        return gap.voters() == 0
+                ? "the voters of set %d are no longer known".formatted(gap.set())
+                : "%d of the %d voters of set %d survive with their data, and %d are needed"
+                        .formatted(gap.survivors(), gap.voters(), gap.set(), gap.needed());
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add(row("Survivors", Voter.labels(survivors())));
+        lines.add(row("Lost", lost.isEmpty() ? "none" : Voter.labels(lost)));
+        lines.add(row("Kept", kept()));
+        risks().forEach(risk -> lines.add(row("At risk", risk)));
+        int seats = survivors().size();
+        lines.add(
+                row(
+                        "Afterwards",
+                        "rule set 3 with %s, of which %d may fail; the lost are deregistered"
+                                .formatted(
+                                        MessageText.count(seats, "voter"),
+                                        new Quorum(seats).faultTolerance())));
+        lines.add("");
+        warnings().forEach(warning -> lines.add("Warning: " + warning));
+        return lines;
+    }
+
+    private String kept() {
+        return plan.map(known ->
+                        "every block up to height %d%s, and %s in no block yet (%d final)"
+                                .formatted(
+                                        known.headHeight(),
+                                        known.keptBlocks().isEmpty()
+                                                ? ""
+                                                : ", "
+                                                        + MessageText.count(
+                                                                known.keptBlocks().size(), "block")
+                                                        + " above it that may have been decided",
+                                        MessageText.count(known.payments().size(), "payment"),
+                                        known.finalPayments().size()))
+                .orElse(
+                        "every block up to height %d; the rest is known once every survivor has made its statement"
+                                .formatted(voters.head().chain().height()));
+    }
+
+    private List<String> risks() {
+        List<String> risks = new ArrayList<>();
+        shortfalls()
+                .forEach(gap ->
+                        risks.add(
+                                "blocks and final payments that only the lost voters know: "
+                                        + gap));
+        plan.map(RecoveryPlan::contested)
+                .filter(txids -> !txids.isEmpty())
+                .ifPresent(txids ->
+                        risks.add(
+                                "%d payments spend the same coins, which freeze unless a finality certificate is shown: %s%s"
+                                        .formatted(
+                                                txids.size(),
+                                                txids.stream()
+                                                        .limit(NAMED)
+                                                        .map(Hash::toHex)
+                                                        .collect(Collectors.joining(", ")),
+                                                txids.size() > NAMED ? ", ..." : "")));
+        return risks.isEmpty()
+                ? List.of(
+                        plan.isPresent()
+                                ? "nothing, if every survivor is honest"
+                                : "nothing so far")
+                : risks;
+    }
+
+    private List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        List<Voter> connected =
+                lost.stream()
+                        .filter(voter -> voter.reach() == Voter.Reachability.CONNECTED)
+                        .toList();
+        if (!connected.isEmpty()) {
+            warnings.add("these lost voters are still connected: " + Voter.labels(connected) + ".");
+        }
+        warnings.add(
+                "voters that are only cut off could start a rival recovery, which splits the chain. Make sure that the lost are gone.");
+        warnings.add("never restore a survivor from a backup that is older than its statement.");
+        warnings.add(
+                "there is no way back once a survivor has signed the record, neither to the old voters nor to an older image.");
+        return warnings;
+    }
+
+    private static String row(String title, String text) {
+        return "%-12s%s".formatted(title + ":", text);
+    }
+}

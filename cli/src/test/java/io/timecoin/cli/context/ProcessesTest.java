@@ -1,0 +1,81 @@
+package io.timecoin.cli.context;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProcessesTest {
+    private final Path folder;
+    private final Process process;
+    private final ProcessRecord record;
+
+    ProcessesTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        process =
+                new ProcessBuilder("sh", "-c", "read end", "node=" + folder + "/gold-10")
+                        .directory(folder.toFile())
+                        .start();
+        record = Processes.record(process.toHandle(), "revision", 0);
+    }
+
+    @AfterEach
+    void end() {
+        process.destroyForcibly();
+    }
+
+    @Test
+    void aProcessIsFoundAgainWhateverTheClockWasSetTo() {
+        assertThat(Processes.find(clockSet(record), folder)).contains(process.toHandle());
+    }
+
+    @Test
+    void aProcessThatVersion100StartedIsFoundAgainWhateverTheClockWasSetTo() {
+        assertThat(Processes.find(clockSet(withoutBirth(record)), folder))
+                .contains(process.toHandle());
+    }
+
+    @Test
+    void anotherProcessWithItsPidIsNotTakenForIt() {
+        ProcessRecord other =
+                new ProcessRecord(
+                        record.pid(), record.startedAt(), "revision", 0, null, "a boot 4711");
+
+        assertThat(Processes.find(other, folder)).isEmpty();
+        assertThat(Processes.find(clockSet(withoutBirth(record)), Path.of("/"))).isEmpty();
+    }
+
+    @Test
+    void aProcessThatEndedIsFoundNoMore() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+
+        assertThat(Processes.find(record, folder)).isEmpty();
+    }
+
+    @Test
+    void aCommandLineIsSearchedForWholeWords() {
+        assertThat(Processes.findByCommandLine("node=" + folder + "/gold-10"))
+                .contains(process.toHandle());
+        assertThat(Processes.findByCommandLine("node=" + folder + "/gold-1")).isEmpty();
+    }
+
+    /** As the record reads once the clock is an hour ahead of what it was. */
+    private static ProcessRecord clockSet(ProcessRecord record) {
+        return new ProcessRecord(
+                record.pid(),
+                record.startedAt().minus(Duration.ofHours(1)),
+                record.revision(),
+                record.crashes(),
+                record.stopRequestedAt(),
+                record.birth());
+    }
+
+    private static ProcessRecord withoutBirth(ProcessRecord record) {
+        return new ProcessRecord(
+                record.pid(), record.startedAt(), record.revision(), record.crashes(), null, null);
+    }
+}

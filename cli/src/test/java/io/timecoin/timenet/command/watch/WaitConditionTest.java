@@ -1,0 +1,148 @@
+package io.timecoin.timenet.command.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.timenet.local.TestNetworks;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class WaitConditionTest {
+    private static final String OLD = "time-node:1.0.0";
+    private static final String NEW = "time-node:1.0.1";
+    private static final TimeNetwork DESIRED = TestNetworks.withImage(NEW);
+    private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
+
+    private static final List<Condition> HEALTHY =
+            List.of(
+                    condition("Ready", "True", "AsExpected"),
+                    condition("HandshakesHealthy", "True", "AsExpected"));
+
+    @Test
+    void anUpgradeGivesWayToAnotherImageAndNotToAnotherSize() {
+        WaitCondition upgrade = WaitCondition.image(NEW);
+
+        assertThat(upgrade.superseded(TestNetworks.withImage("time-node:1.0.2")))
+                .contains(new Outcome.Superseded("time-node:1.0.2"));
+        assertThat(upgrade.superseded(grown())).isEmpty();
+        assertThat(WaitCondition.spec(DESIRED.getSpec()).superseded(grown()))
+                .contains(new Outcome.Superseded(NEW));
+        assertThat(WaitCondition.spec(DESIRED.getSpec()).superseded(DESIRED)).isEmpty();
+    }
+
+    @Test
+    void aNetworkThatIsJustToRunMayWantAnything() {
+        assertThat(WaitCondition.running(rolledBack("AsExpected")).superseded(grown())).isEmpty();
+    }
+
+    @Test
+    void aRolloutThatWasTakenBackFailsWhoAskedForIt() {
+        assertThat(WaitCondition.image(NEW).reached(DESIRED, rolledBack("AsExpected"), true))
+                .contains(new Outcome.Failed("RolledBack: about RolloutComplete"));
+    }
+
+    @Test
+    void itIsNoFailureOfACommandThatCameLater() {
+        TimeNetworkStatus before = rolledBack("AsExpected");
+
+        assertThat(WaitCondition.running(before).reached(DESIRED, before, true))
+                .contains(new Outcome.Done());
+    }
+
+    @Test
+    void whatTheNetworkStillGrowsByIsWaitedForBeforeAFailureIsTold() {
+        assertThat(
+                        WaitCondition.spec(DESIRED.getSpec())
+                                .reached(DESIRED, rolledBack("Scaling"), true))
+                .isEmpty();
+    }
+
+    @Test
+    void aNetworkThatIsToSleepIsThereOnceItSleeps() {
+        TimeNetwork asleep =
+                TimeNetworkCodec.parse(
+                        TestNetworks.YAML.replace("spec:\n", "spec:\n  hibernated: true\n"));
+        TimeNetworkStatus.Builder status = TimeNetworkStatus.builder().observedGeneration(7L);
+        WaitCondition condition = WaitCondition.spec(asleep.getSpec());
+
+        assertThat(condition.reached(asleep, status.phase(Phase.HIBERNATING).build(), true))
+                .isEmpty();
+        assertThat(condition.reached(asleep, status.phase(Phase.HIBERNATED).build(), true))
+                .contains(new Outcome.Held("the network is hibernated, as spec.hibernated asks"));
+    }
+
+    @Test
+    void aRolloutThatWaitsForItsWindowIsNotWaitedFor() {
+        TimeNetworkStatus status =
+                TimeNetworkStatus.builder()
+                        .observedGeneration(7L)
+                        .phase(Phase.RUNNING)
+                        .conditions(List.of(condition("RolloutComplete", "False", "OutsideWindow")))
+                        .build();
+
+        assertThat(WaitCondition.image(NEW).reached(DESIRED, status, true))
+                .contains(new Outcome.Held("about RolloutComplete"));
+    }
+
+    @Test
+    void aStatusFromBeforeTheLastChangeSaysNothing() {
+        TimeNetwork changed = TestNetworks.withImage(NEW);
+        changed.getMetadata().setGeneration(8L);
+
+        assertThat(WaitCondition.image(NEW).reached(changed, rolledBack("AsExpected"), true))
+                .isEmpty();
+    }
+
+    @Test
+    void whoWaitsNoLongerIsToldHowToSeeAndChangeWhatGoesOn() {
+        TimeNetworkStatus before =
+                TimeNetworkStatus.builder().stable(new StableRevision("a", OLD)).build();
+
+        assertThat(NetworkWait.backgroundNotice(" -n testnet", DESIRED, before))
+                .isEqualTo(
+                        "it continues in the background: timenet status --watch -n testnet shows it,"
+                                + " rollout.paused in its manifest pauses it, timenet rollback -n testnet"
+                                + " goes back to time-node:1.0.0, timenet down -n testnet ends the"
+                                + " network");
+        assertThat(NetworkWait.backgroundNotice("", DESIRED, TimeNetworkStatus.builder().build()))
+                .doesNotContain("rollback");
+    }
+
+    private static TimeNetwork grown() {
+        return TimeNetworkCodec.parse(
+                TestNetworks.YAML
+                        .replace(OLD, NEW)
+                        .replace("tier: Bronze", "tier: Bronze, replicas: 2"));
+    }
+
+    private static TimeNetworkStatus rolledBack(String scaled) {
+        List<Condition> conditions = new ArrayList<>(HEALTHY);
+        conditions.add(condition("RolloutComplete", "False", "RolledBack"));
+        conditions.add(condition("Scaled", scaled.equals("AsExpected") ? "True" : "False", scaled));
+        return TimeNetworkStatus.builder()
+                .observedGeneration(7L)
+                .phase(Phase.RUNNING)
+                .rollout(RolloutStatus.builder("b", NEW, RolloutStep.ROLLED_BACK, START).build())
+                .conditions(conditions)
+                .build();
+    }
+
+    private static Condition condition(String type, String status, String reason) {
+        return new ConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason(reason)
+                .withMessage("about " + type)
+                .build();
+    }
+}

@@ -1,0 +1,152 @@
+package io.timecoin.node.core;
+
+import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.core.consensus.CompactProposalBuffer;
+import io.timecoin.node.core.consensus.ConsensusDriver;
+import io.timecoin.node.core.consensus.ConsensusPeers;
+import io.timecoin.node.core.consensus.ConsensusRouter;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.sync.ConflictingVoters;
+import io.timecoin.node.core.sync.SyncDriver;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.BlockMessage.BlockResponse;
+import io.timecoin.node.wire.ConsensusMessage;
+import io.timecoin.node.wire.ExtensionMessage;
+import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
+import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
+import io.timecoin.node.wire.ExtensionMessage.GetCertifiedBlocks;
+import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
+import io.timecoin.node.wire.Message;
+import java.util.List;
+import java.util.Optional;
+
+/** Routes peer messages about blocks to consensus and block sync, and answers block requests. */
+record BlockMessageRouter(
+        LocalChain chain,
+        PeerTable peers,
+        ConsensusPeers consensusPeers,
+        ConsensusRouter consensus,
+        CompactProposalBuffer proposals,
+        ConsensusDriver driver,
+        SyncDriver sync,
+        ConflictingVoters conflicting,
+        ShutdownDriver shutdown,
+        QueryResponder responder,
+        Step<NodeEffect> step) {
+    void received(ConnectionId from, ConsensusMessage message) {
+        if (!consensusPeers.supportsConsensus(from) || conflicting.contains(from)) {
+            return;
+        }
+        switch (message) {
+            case ConsensusMessage.BlockProposal proposal ->
+                    receivedFromVoter(
+                            from, proposal, () -> route(from, proposal, proposal.block().height()));
+            case ConsensusMessage.BlockVote vote ->
+                    receivedFromVoter(from, vote, () -> route(from, vote, vote.height()));
+            case ConsensusMessage.BlockCommit commit -> receivedCertificate(from, commit);
+            case ConsensusMessage.ConsensusQuery _, ConsensusMessage.ConsensusQueryResponse _ -> {}
+        }
+    }
+
+    /** A mirror ignores messages for committed heights: it must not reply with a certificate that a rewind dropped. */
+    private void route(ConnectionId from, ConsensusMessage message, long height) {
+        if (!sync.isMirror() || height > chain.height()) {
+            consensus.received(from, message, height);
+        }
+    }
+
+    /** Passes the compact proposals whose payments have all arrived to consensus. */
+    void recheck() {
+        for (CompactProposalBuffer.Rebuilt rebuilt : proposals.takeComplete(chain.height())) {
+            received(rebuilt.from(), rebuilt.proposal());
+        }
+    }
+
+    /** Accepts proposals and votes only from voters, so that no other peer can fill the buffers. */
+    private void receivedFromVoter(ConnectionId from, Message message, Runnable take) {
+        if (isVoter(from)) {
+            take.run();
+        } else {
+            step.add(
+                    new NodeReport.MessageRefused(
+                            from, message.name() + " from a peer that is not a voter"));
+        }
+    }
+
+    private boolean isVoter(ConnectionId connection) {
+        return peers.peer(connection)
+                .flatMap(PeerInfo::publicKey)
+                .filter(chain::isVoter)
+                .isPresent();
+    }
+
+    /**
+     * Treats a certificate as proof that its sender has the block. Only a voter's certificate goes to consensus, which
+     * halts on two certificates for one height: after a rewind, any peer may hold a second one.
+     */
+    private void receivedCertificate(ConnectionId from, ConsensusMessage.BlockCommit commit) {
+        if (isVoter(from)) {
+            consensus.received(from, commit, commit.height());
+        }
+        proved(from, commit.height(), Optional.of(commit));
+    }
+
+    void received(ConnectionId from, ExtensionMessage message) {
+        switch (message) {
+            case GetChainStatus() -> step.add(new NodeAction.Send(from, chainStatus()));
+            case ChainStatus status -> {
+                shutdown.heightReported(from, status.height());
+                sync.lowestReported(from, status.lowestHeight().orElse(1L));
+                proved(from, status.height(), status.certificate());
+            }
+            case GetCertifiedBlocks(long start, long end) ->
+                    answer(from, responder.certifiedBlocks(start, end));
+            case ExtensionMessage.CertifiedBlocks(List<CertifiedBlockData> blocks) ->
+                    sync.received(from, blocks);
+            case ExtensionMessage.CompactProposal proposal ->
+                    receivedFromVoter(from, proposal, () -> proposals.add(from, proposal));
+            case ExtensionMessage.GetBlockProposal(long height, var block) ->
+                    answer(from, driver.block(height, block).map(BlockResponse::new));
+        }
+    }
+
+    private ChainStatus chainStatus() {
+        if (sync.isMirror()) {
+            return new ChainStatus(0, chain.chainId(), Optional.empty(), Optional.empty());
+        }
+        return new ChainStatus(
+                chain.height(),
+                chain.head().hash(),
+                chain.block(chain.height())
+                        .filter(block -> block.height() > 0)
+                        .map(block -> ConsensusWire.toWire(block.certificate())),
+                Optional.of(chain.lowest()).filter(lowest -> lowest > 1));
+    }
+
+    private void proved(
+            ConnectionId from, long height, Optional<ConsensusMessage.BlockCommit> certificate) {
+        certificate.ifPresent(commit -> conflicting.check(from, commit));
+        if (conflicting.contains(from)) {
+            sync.disregard(from);
+            return;
+        }
+        Optional<String> fault = sync.faultOfHeight(height, certificate);
+        if (fault.isPresent()) {
+            step.add(new NodeReport.MessageRefused(from, fault.get()));
+            sync.claimed(from, height);
+            return;
+        }
+        peers.updateHeight(from, height);
+        sync.proved(from, height);
+    }
+
+    private void answer(ConnectionId to, Optional<? extends Message> answer) {
+        answer.ifPresent(message -> step.add(new NodeAction.Send(to, message)));
+    }
+}

@@ -1,0 +1,169 @@
+package io.timecoin.node.core;
+
+import io.timecoin.node.core.consensus.ConsensusDriver;
+import io.timecoin.node.core.finality.FinalityDriver;
+import io.timecoin.node.core.peers.PresenceTracker;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.sync.SyncDriver;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.status.NodeStatus.Payments;
+import io.timecoin.node.status.NodeStatus.Readiness;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Computes whether this node is ready (it has caught up and, if it is a voter, takes part in consensus) and whether it
+ * approves payments. If not, it reports the first reason that applies, with root causes checked first.
+ */
+final class ReadinessCheck {
+    private final PublicKey own;
+    private final LocalChain chain;
+    private final PeerTable peers;
+    private final PresenceTracker presence;
+    private final ConsensusDriver driver;
+    private final SyncDriver sync;
+    private final FinalityDriver finality;
+
+    ReadinessCheck(
+            PublicKey own,
+            LocalChain chain,
+            PeerTable peers,
+            PresenceTracker presence,
+            ConsensusDriver driver,
+            SyncDriver sync,
+            FinalityDriver finality) {
+        this.own = own;
+        this.chain = chain;
+        this.peers = peers;
+        this.presence = presence;
+        this.driver = driver;
+        this.sync = sync;
+        this.finality = finality;
+    }
+
+    /** Whether this node has stopped signing permanently. */
+    boolean isHalted() {
+        return driver.isHalted();
+    }
+
+    /** Whether a quorum has reported its heights. Until then, a node cannot know whether it is behind. */
+    boolean hasHeardQuorum() {
+        return sync.hasHeardQuorum();
+    }
+
+    Readiness at(Instant now) {
+        return halted().or(driver::suspended)
+                .or(sync::conflict)
+                .or(() -> duplicateKey(now))
+                .or(() -> tooFewPeers(now))
+                .or(this::behind)
+                .or(this::abstaining)
+                .map(reason -> new Readiness(false, reason))
+                .orElseGet(() -> new Readiness(true, describeRole() + clockWarning(now)));
+    }
+
+    /** Returns whether the node approves payments, ignoring brief pauses to fetch a block or to let blocks catch up. */
+    Payments payments() {
+        return notVoter()
+                .or(this::halted)
+                .or(driver::suspended)
+                .or(this::behind)
+                .or(this::approvalsSuspended)
+                .or(finality.state()::blockedReason)
+                .map(reason -> new Payments(false, reason, true))
+                .orElseGet(() -> new Payments(true, "approves payments", true));
+    }
+
+    private Optional<String> notVoter() {
+        return chain.members().contains(own) ? Optional.empty() : Optional.of(describeNonVoter());
+    }
+
+    private Optional<String> approvalsSuspended() {
+        return driver.mayApprove() ? Optional.empty() : Optional.of(Payments.ABSTAINS);
+    }
+
+    private Optional<String> halted() {
+        return driver.halted().map(reason -> Readiness.HALTED + reason);
+    }
+
+    /** Reports a duplicate key only if so many voters see it that one of them is honest. */
+    private Optional<String> duplicateKey(Instant now) {
+        MemberSet members = chain.members();
+        long witnesses =
+                members.members().stream()
+                        .map(Member::nodeId)
+                        .filter(peers.duplicateKeyReporters(now)::contains)
+                        .count();
+        return witnesses >= members.honestWitness()
+                ? Optional.of(
+                        "shares its key with another process, as "
+                                + witnesses
+                                + " masternodes report: stop one of the two")
+                : Optional.empty();
+    }
+
+    /** A voter needs a quorum, including itself, to decide anything. A non-voter needs one voter to follow. */
+    private Optional<String> tooFewPeers(Instant now) {
+        MemberSet members = chain.members();
+        long connected = presence.connected();
+        int needed = members.contains(own) ? members.quorum() - 1 : 1;
+        boolean isHeard = connected > 0 && connected + presence.relayed(now) >= needed;
+        return connected < needed && !isHeard
+                ? Optional.of(
+                        "is connected with %d other masternodes of %d, and needs %d"
+                                .formatted(connected, members.size(), needed))
+                : Optional.empty();
+    }
+
+    private Optional<String> behind() {
+        if (sync.hasCaughtUp()) {
+            return Optional.empty();
+        }
+        OptionalLong left = sync.lowestAvailable();
+        if (left.isPresent()) {
+            return Optional.of(
+                    "cannot fetch block %d: its peers have pruned the blocks below %d (keepBlocks). Copy the data of one of them"
+                                    .formatted(chain.height() + 1, left.getAsLong())
+                            + " (time-node backup there, restore here), or add an unpruned peer");
+        }
+        return Optional.of(
+                sync.isAsking()
+                        ? "has just started and is requesting the heights of its peers"
+                        : "has not caught up with its peers: it has height %d of %d"
+                                .formatted(chain.height(), sync.target()));
+    }
+
+    private Optional<String> abstaining() {
+        OptionalLong through = driver.abstention().abstainsThrough();
+        return chain.members().contains(own) && through.isPresent()
+                ? Optional.of(
+                        "has no current signing record, and signs again after height "
+                                + through.getAsLong())
+                : Optional.empty();
+    }
+
+    private String describeRole() {
+        return chain.members().contains(own)
+                ? "caught up with its peers and takes part in consensus"
+                : "caught up with its peers and " + describeNonVoter();
+    }
+
+    /** Payments still become final, so the node stays ready. */
+    private String clockWarning(Instant now) {
+        Instant head = Instant.ofEpochSecond(chain.head().timestamp());
+        return chain.height() > 0 && head.isAfter(now.plus(NodeStatus.Chain.CLOCK_TOLERANCE))
+                ? ", but the chain is ahead of its clock until " + head
+                : "";
+    }
+
+    private String describeNonVoter() {
+        return chain.membership().standby(own).isPresent()
+                ? "follows the chain as a standby: it is registered and has no voting seat"
+                : "follows the chain: its key is not registered as a masternode";
+    }
+}

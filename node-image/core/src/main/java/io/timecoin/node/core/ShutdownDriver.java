@@ -1,0 +1,201 @@
+package io.timecoin.node.core;
+
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.core.state.VoterActivity;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.shutdown.PeerView;
+import io.timecoin.node.shutdown.PendingShutdown;
+import io.timecoin.node.shutdown.ShutdownCoordinator;
+import io.timecoin.node.shutdown.ShutdownEffect;
+import io.timecoin.node.shutdown.ShutdownEvent;
+import io.timecoin.node.shutdown.ShutdownTimer;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.Capability;
+import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.StopMessage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Connects {@link ShutdownCoordinator} to the peers, and supplies it with this node's view of the other voters. */
+final class ShutdownDriver {
+    /** A voter still counts as needed this long after losing its quorum: redialling takes up to 18 s. */
+    private static final Duration RECONNECT_GRACE = Duration.ofSeconds(30);
+
+    /** A voter of an earlier release is assumed to be signing once it has been connected for this long. */
+    private static final Duration STARTUP_PERIOD = Duration.ofSeconds(5);
+
+    /** The chain counts as stalled when a block is overdue by this long. */
+    private static final Duration STALL_THRESHOLD = Duration.ofMinutes(1);
+
+    private final PublicKey own;
+    private final Genesis genesis;
+    private final LocalChain chain;
+    private final PeerTable peers;
+    private final ReadinessCheck readiness;
+    private final VoterActivity activity;
+    private final long startHeight;
+    private final Step<NodeEffect> step;
+    private final ShutdownCoordinator coordinator;
+
+    /** Since when the node has been out of consensus; {@link Instant#MIN} if it has never taken part. */
+    private Optional<Instant> apartSince = Optional.of(Instant.MIN);
+
+    private long height = -1;
+    private Instant grewAt = Instant.MIN;
+
+    ShutdownDriver(
+            NodeSettings settings,
+            LocalChain chain,
+            PeerTable peers,
+            ReadinessCheck readiness,
+            VoterActivity activity,
+            Step<NodeEffect> step) {
+        this.own = settings.local().signer().publicKey();
+        this.genesis = settings.genesis();
+        this.chain = chain;
+        this.peers = peers;
+        this.readiness = readiness;
+        this.activity = activity;
+        this.startHeight = chain.height();
+        this.step = step;
+        this.coordinator = new ShutdownCoordinator(own);
+    }
+
+    void start() {
+        handle(new ShutdownEvent.Started());
+    }
+
+    void onShutdownRequested(Duration grace) {
+        handle(new ShutdownEvent.Requested(grace));
+    }
+
+    void timedOut(ShutdownTimer timer) {
+        handle(new ShutdownEvent.TimerFired(timer));
+    }
+
+    /** Handles a shutdown message from an authenticated peer. */
+    void received(ConnectionId from, StopMessage message) {
+        peers.peer(from)
+                .flatMap(PeerInfo::publicKey)
+                .ifPresent(key -> handle(new ShutdownEvent.Received(key, message)));
+    }
+
+    /** Treats the height of a peer of an earlier release as its answer. A peer that just started is not signing yet. */
+    void heightReported(ConnectionId from, long told) {
+        peers.status(from)
+                .filter(status -> !status.peer().hasCapability(Capability.STOPPING))
+                .ifPresent(status -> {
+                    boolean keepsUp =
+                            told >= chain.height()
+                                    && hasElapsed(status.connectedSince(), STARTUP_PERIOD);
+                    status.peer()
+                            .publicKey()
+                            .ifPresent(key -> handle(new ShutdownEvent.Probed(key, keepsUp)));
+                });
+    }
+
+    /** Handles a connection that has opened or closed. */
+    void connectionsChanged(PeerInfo peer) {
+        updateParticipation();
+        peer.publicKey()
+                .filter(key -> peers.connection(NodeId.of(key)).isEmpty())
+                .ifPresent(key -> handle(new ShutdownEvent.Disconnected(key)));
+    }
+
+    /** Records whether the chain has grown. */
+    void recheck() {
+        if (chain.height() != height) {
+            height = chain.height();
+            grewAt = step.now();
+            updateParticipation();
+        }
+    }
+
+    /** Returns the masternodes that are waiting to shut down, including this one. */
+    Collection<PendingShutdown> waiting() {
+        return coordinator.waiting();
+    }
+
+    private boolean updateParticipation() {
+        boolean takesPart = chain.members().contains(own) && readiness.at(step.now()).ready();
+        apartSince = takesPart ? Optional.empty() : Optional.of(apartSince.orElseGet(step::now));
+        return takesPart;
+    }
+
+    private void handle(ShutdownEvent event) {
+        coordinator.step(event, peerView(), step.now()).forEach(this::perform);
+    }
+
+    private PeerView peerView() {
+        SortedSet<PublicKey> asked = new TreeSet<>();
+        SortedSet<PublicKey> unaware = new TreeSet<>();
+        for (ConnectionId connection : peers.ready()) {
+            PeerInfo peer = peers.peer(connection).orElseThrow();
+            SortedSet<PublicKey> group = peer.hasCapability(Capability.STOPPING) ? asked : unaware;
+            peer.publicKey().filter(chain.members()::contains).ifPresent(key -> group.add(key));
+        }
+        Duration untilNextBlock =
+                Duration.between(step.now(), genesis.slotTime(chain.height() + 1));
+        boolean takesPart =
+                updateParticipation() && readiness.hasHeardQuorum() && canVoteIn(untilNextBlock);
+        return new PeerView(chain.members(), takesPart, isNeeded(), asked, unaware, untilNextBlock);
+    }
+
+    /** A restarted node is ready before it has the next block's payments. A precommit shows that it has caught up. */
+    private boolean canVoteIn(Duration time) {
+        return activity.lastSignedHeight(own) > startHeight
+                || time.compareTo(ShutdownCoordinator.BETWEEN_BLOCKS) >= 0;
+    }
+
+    private boolean isNeeded() {
+        Duration blockDue = Duration.ofSeconds(genesis.blockIntervalSeconds());
+        return chain.members().contains(own)
+                && !readiness.isHalted()
+                && apartSince.filter(since -> hasElapsed(since, RECONNECT_GRACE)).isEmpty()
+                && !hasElapsed(grewAt, blockDue.plus(STALL_THRESHOLD));
+    }
+
+    private boolean hasElapsed(Instant since, Duration time) {
+        return since.equals(Instant.MIN) || since.plus(time).isBefore(step.now());
+    }
+
+    private void perform(ShutdownEffect effect) {
+        switch (effect) {
+            case ShutdownEffect.Send(List<PublicKey> to, StopMessage message) -> send(to, message);
+            case ShutdownEffect.Probe(List<PublicKey> members) ->
+                    send(members, new GetChainStatus());
+            case ShutdownEffect.Arm(ShutdownTimer timer, Duration after) ->
+                    step.add(new NodeEffect.Arm(new NodeTimer.Shutdown(timer), after));
+            case ShutdownEffect.Wait(int lacking) ->
+                    step.add(new NodeReport.ShutdownDelayed(lacking));
+            case ShutdownEffect.Stop(var reason) -> {
+                step.add(new NodeReport.ShuttingDown(reason));
+                step.add(new NodeEffect.Stop(reason));
+            }
+        }
+    }
+
+    private void send(List<PublicKey> to, Message message) {
+        List<ConnectionId> connections =
+                to.stream().flatMap(key -> peers.connection(NodeId.of(key)).stream()).toList();
+        if (!connections.isEmpty()) {
+            step.add(new NodeAction.Send(connections, message));
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.timecoin.node.core.consensus;
+
+import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
+import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Rebuilds compact proposals, which list their payments by txid, from the mempool. A proposal waits while missing
+ * payments are fetched; the node needs their certificates anyway before it may vote.
+ *
+ * <p>Nothing is verified here: the signature covers the whole block and is checked like that of any proposal.
+ */
+public final class CompactProposalBuffer {
+    /** A rebuilt proposal and the connection on which its compact form arrived. */
+    public record Rebuilt(ConnectionId from, BlockProposal proposal) {}
+
+    /** A proposal and its missing txids, of which only the first is rechecked after each event. */
+    private record Waiting(CompactProposal proposal, Deque<Hash> lacking) {}
+
+    private final Function<Hash, Optional<PendingView>> mempool;
+    private final Consumer<List<Hash>> fetch;
+    private final Step<NodeEffect> step;
+
+    /** Only the newest proposal of each connection, so that a faulty masternode cannot evict those of others. */
+    private final SortedMap<ConnectionId, Waiting> waiting = new TreeMap<>();
+
+    /** Creates a buffer; each call of {@code fetch} requests transactions in place of the previous ones. */
+    public CompactProposalBuffer(
+            Function<Hash, Optional<PendingView>> mempool,
+            Consumer<List<Hash>> fetch,
+            Step<NodeEffect> step) {
+        this.mempool = mempool;
+        this.fetch = fetch;
+        this.step = step;
+    }
+
+    /** Adds a voter's proposal and fetches its missing payments. */
+    public void add(ConnectionId from, CompactProposal proposal) {
+        Deque<Hash> lacking =
+                new ArrayDeque<>(proposal.txids().stream().filter(txid -> !isKnown(txid)).toList());
+        waiting.put(from, new Waiting(proposal, lacking));
+        if (!lacking.isEmpty()) {
+            fetchMissing();
+        }
+    }
+
+    /** Drops the proposal of a connection. A leader resends its proposal after it reconnects. */
+    public void remove(ConnectionId connection) {
+        if (waiting.remove(connection) != null) {
+            fetchMissing();
+        }
+    }
+
+    /**
+     * Removes and returns the proposals that are complete.
+     *
+     * @param head the chain height; proposals at or below it are dropped
+     */
+    public List<Rebuilt> takeComplete(long head) {
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
+        List<Rebuilt> rebuilt = new ArrayList<>();
+        for (Map.Entry<ConnectionId, Waiting> entry : new TreeMap<>(waiting).entrySet()) {
+            ConnectionId from = entry.getKey();
+            Waiting waits = entry.getValue();
+            if (waits.proposal().outline().block().height() <= head) {
+                remove(from);
+            } else if (isComplete(waits.lacking())) {
+                remove(from);
+                rebuild(from, waits.proposal()).ifPresent(rebuilt::add);
+            }
+        }
+        return rebuilt;
+    }
+
+    /** Returns empty if a payment has left the mempool meanwhile; the leader resends its proposal. */
+    private Optional<Rebuilt> rebuild(ConnectionId from, CompactProposal proposal) {
+        List<PendingView> payments =
+                proposal.txids().stream().flatMap(txid -> mempool.apply(txid).stream()).toList();
+        // A short message that repeats the txid of a large payment would expand to gigabytes.
+        long bytes = payments.stream().mapToLong(PendingView::bytes).sum();
+        if (bytes > BlockRules.MAX_BLOCK_BYTES) {
+            step.add(
+                    new NodeReport.MessageRefused(
+                            from,
+                            "a compact proposal names payments of %d bytes, and a block has %d at most"
+                                    .formatted(bytes, BlockRules.MAX_BLOCK_BYTES)));
+            return Optional.empty();
+        }
+        return payments.size() == proposal.txids().size()
+                ? Optional.of(
+                        new Rebuilt(
+                                from,
+                                proposal.expand(
+                                        payments.stream().map(PendingView::transaction).toList())))
+                : Optional.empty();
+    }
+
+    private boolean isComplete(Deque<Hash> lacking) {
+        while (!lacking.isEmpty() && isKnown(lacking.element())) {
+            lacking.remove();
+        }
+        return lacking.isEmpty();
+    }
+
+    private boolean isKnown(Hash txid) {
+        return mempool.apply(txid).isPresent();
+    }
+
+    private void fetchMissing() {
+        fetch.accept(waiting.values().stream().flatMap(waits -> waits.lacking().stream()).toList());
+    }
+}

@@ -1,0 +1,413 @@
+package io.timecoin.node.core.consensus;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.HeightContext;
+import io.timecoin.node.certificate.commit.MemberMessage;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.certificate.commit.Verified;
+import io.timecoin.node.certificate.commit.Vote;
+import io.timecoin.node.certificate.commit.VoteStep;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.consensus.ConsensusEffect;
+import io.timecoin.node.consensus.ConsensusEvent;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.consensus.ConsensusStep;
+import io.timecoin.node.consensus.ConsensusTimeout;
+import io.timecoin.node.consensus.ConsensusView;
+import io.timecoin.node.consensus.HeightConsensus;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.finality.FinalityDriver;
+import io.timecoin.node.core.rules.RulesDriver;
+import io.timecoin.node.core.state.BlockBudget;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.core.state.VoterActivity;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.status.NodeStatus.Readiness;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Runs consensus for one height after another (consensus.md, Blocks). It holds the current height and the last decided
+ * one, which still collects precommits and sends its certificate to lagging voters.
+ */
+public final class ConsensusDriver {
+    /** The longest wait for a slot before the clock is read again, because it may have been corrected. */
+    private static final Duration CLOCK_POLL_INTERVAL = Duration.ofSeconds(10);
+
+    private final NodeSettings settings;
+    private final LocalChain chain;
+    private final FinalityDriver finality;
+    private final RulesDriver rules;
+    private final BlockValidator checks;
+    private final ConsensusPeers peers;
+    private final VoterActivity activity;
+    private final Step<NodeEffect> step;
+    private final Signer own;
+    private final DoubleSignProtection protection;
+    private final BlockBudget budget;
+    private final MissedSlots missedSlots;
+    private final long rebuiltFor;
+
+    private Optional<HeightConsensus> deciding = Optional.empty();
+    private Optional<HeightConsensus> decided = Optional.empty();
+    private boolean byCertificate;
+    private int reportedRound;
+
+    /** Why this node has stopped signing permanently. */
+    private Optional<String> halted = Optional.empty();
+
+    /** Why this node has stopped signing until a recovery is complete. */
+    private Optional<String> suspended = Optional.empty();
+
+    public ConsensusDriver(
+            NodeSettings settings,
+            LocalChain chain,
+            FinalityDriver finality,
+            RulesDriver rules,
+            StoredChain found,
+            ConsensusPeers peers,
+            VoterActivity activity,
+            BlockBudget budget,
+            Step<NodeEffect> step) {
+        this.settings = settings;
+        this.chain = chain;
+        this.finality = finality;
+        this.rules = rules;
+        this.checks = new BlockValidator(chain, finality, rules);
+        this.rebuiltFor = found.rebuiltFor();
+        this.peers = peers;
+        this.activity = activity;
+        this.step = step;
+        this.budget = budget;
+        this.missedSlots = new MissedSlots(found.missedSlots(), chain.height() > 0, step);
+        this.own = settings.local().signer();
+        this.protection = new DoubleSignProtection(chain, own.publicKey(), found, step);
+    }
+
+    /** Whether this node's key may approve payments, provided that it is a voter's. */
+    public boolean mayApprove() {
+        return halted.isEmpty()
+                && suspended.isEmpty()
+                && protection.allowsApprovals(chain.height());
+    }
+
+    /** Returns the double-signing protection of this node's key. */
+    public DoubleSignProtection abstention() {
+        return protection;
+    }
+
+    /** Suspends consensus while a reason is present. Afterwards the node resumes from its consensus record. */
+    public void suspend(Optional<String> reason) {
+        suspended = reason;
+        deciding = deciding.filter(_ -> reason.isEmpty());
+    }
+
+    public Optional<String> suspended() {
+        return suspended;
+    }
+
+    /** Halts the node because it holds a block that an accepted recovery contradicts. */
+    public void conflictsWith(RecoveryId id) {
+        if (halted.isEmpty()) {
+            deciding = Optional.empty();
+            halt(
+                    "%s recovery %s; run time-node resync to follow that recovery"
+                            .formatted(Readiness.CONFLICT, id));
+        }
+    }
+
+    /** Rechecks the blocks that are waiting for certificates. */
+    public void recheck() {
+        for (ConsensusEvent verdict : checks.takeResults()) {
+            feed(verdict);
+        }
+    }
+
+    /** Skips the wait for the proposals of absent leaders. */
+    public void skipAbsentLeaders(Predicate<ConsensusView> isAbsent) {
+        if (deciding.isEmpty() || deciding.get().currentStep() != ConsensusStep.PROPOSE) {
+            return;
+        }
+        Optional<ConsensusView> before = view();
+        before.filter(isAbsent)
+                .ifPresent(now -> {
+                    feed(new ConsensusEvent.LeaderAbsent(now.round()));
+                    if (!view().equals(before)) {
+                        skipAbsentLeaders(isAbsent);
+                    }
+                });
+    }
+
+    /** Starts the next height unless it has started. A timer opens its slot, at once if the slot time has passed. */
+    public void begin() {
+        HeightContext next = chain.next();
+        if (halted.isPresent() || suspended.isPresent() || isDeciding(next.height())) {
+            return;
+        }
+        byCertificate = false;
+        reportedRound = 0;
+        checks.clear();
+        Optional<Signer> signer =
+                Optional.of(own)
+                        .filter(key -> next.members().contains(key.publicKey()))
+                        .filter(_ -> protection.allows(next.height()));
+        deciding =
+                Optional.of(
+                        new HeightConsensus(
+                                next, signer, settings.timeouts(), protection.record()));
+        awaitSlot(next.height());
+    }
+
+    private void awaitSlot(long height) {
+        Duration wait = Duration.between(step.now(), slot(height));
+        Duration atMost = wait.compareTo(CLOCK_POLL_INTERVAL) < 0 ? wait : CLOCK_POLL_INTERVAL;
+        step.add(
+                new NodeEffect.Arm(
+                        new NodeTimer.SlotOpens(height),
+                        atMost.isNegative() ? Duration.ZERO : atMost));
+    }
+
+    /** Abandons the current height if block sync has committed it. */
+    public void abandonIfCommitted() {
+        deciding = deciding.filter(current -> current.height() > chain.height());
+    }
+
+    public boolean isDeciding(long height) {
+        return deciding.filter(current -> current.height() == height).isPresent();
+    }
+
+    /** Opens the slot of the height if its time has come, and otherwise rearms the timer. */
+    public void slotDue(long height) {
+        if (!isDeciding(height)) {
+            return;
+        }
+        if (step.now().isBefore(slot(height))) {
+            awaitSlot(height);
+        } else {
+            feed(new ConsensusEvent.SlotOpened());
+        }
+    }
+
+    public void timedOut(ConsensusTimeout timeout) {
+        if (isDeciding(timeout.height())) {
+            if (timeout.kind() == ConsensusTimeout.Kind.RESEND) {
+                checks.requestMissing();
+            }
+            feed(new ConsensusEvent.TimeoutFired(timeout));
+        } else {
+            feedDecided(timeout.height(), new ConsensusEvent.TimeoutFired(timeout));
+        }
+    }
+
+    /** Handles a verified message for the current height or the last decided one. */
+    public void received(long height, ConsensusEvent event) {
+        if (event instanceof ConsensusEvent.VoteReceived(Verified<Vote> vote)) {
+            recordVote(vote.message());
+        }
+        if (isDeciding(height)) {
+            if (event instanceof ConsensusEvent.CertificateReceived(var certificate)) {
+                byCertificate = true;
+                checks.markCommitted(certificate.message().block());
+            }
+            feed(event);
+            recheck();
+        } else {
+            feedDecided(height, event);
+        }
+    }
+
+    /** Returns a block of the current height, if this node has it. */
+    public Optional<Block> block(long height, Hash hash) {
+        return deciding.filter(current -> current.height() == height)
+                .flatMap(current -> current.block(hash));
+    }
+
+    /** Returns the round, step and leader of the current height; empty between heights. */
+    public Optional<ConsensusView> view() {
+        return deciding.map(HeightConsensus::view);
+    }
+
+    /** Whether the height is the head, was decided by consensus on this node, and so still handles messages. */
+    boolean isLastDecided(long height) {
+        return lastDecided(height).isPresent();
+    }
+
+    public MissedSlots missedSlots() {
+        return missedSlots;
+    }
+
+    public boolean isHalted() {
+        return halted.isPresent();
+    }
+
+    /** Returns why this node has stopped signing permanently, if it has. */
+    public Optional<String> halted() {
+        return halted;
+    }
+
+    private Optional<HeightConsensus> lastDecided(long height) {
+        return decided.filter(last -> height == chain.height() && last.height() == height);
+    }
+
+    private void feedDecided(long height, ConsensusEvent event) {
+        lastDecided(height).ifPresent(last -> perform(last.step(event)));
+    }
+
+    private void feed(ConsensusEvent event) {
+        deciding.ifPresent(current -> perform(event, current.step(event)));
+        deciding.filter(current -> current.round() > reportedRound)
+                .map(HeightConsensus::view)
+                .ifPresent(this::reportRound);
+    }
+
+    /** Performs the effects and reports a timeout, unless it was stale and had none. */
+    private void perform(ConsensusEvent event, List<ConsensusEffect> effects) {
+        if (event instanceof ConsensusEvent.TimeoutFired(var timeout) && !effects.isEmpty()) {
+            step.add(new NodeReport.TimedOut(timeout));
+        }
+        perform(effects);
+    }
+
+    private void perform(List<ConsensusEffect> effects) {
+        effects.forEach(this::perform);
+    }
+
+    private void perform(ConsensusEffect effect) {
+        switch (effect) {
+            case ConsensusEffect.Persist(ConsensusRecord record) -> protection.persist(record);
+            case ConsensusEffect.Broadcast(MemberMessage message) -> {
+                ownMessage(message);
+                peers.broadcast(message);
+            }
+            case ConsensusEffect.Send(PublicKey to, MemberMessage message) ->
+                    peers.send(to, message);
+            case ConsensusEffect.Arm(ConsensusTimeout timeout, Duration after) ->
+                    step.add(new NodeEffect.Arm(new NodeTimer.Consensus(timeout), after));
+            case ConsensusEffect.BuildBlock(int round) ->
+                    feed(
+                            new ConsensusEvent.BlockBuilt(
+                                    chain.buildNext(
+                                            rules.terms(round), finality.includable(round))));
+            case ConsensusEffect.CheckBlock(Block block) -> {
+                checks.add(block);
+                recheck();
+            }
+            case ConsensusEffect.RequestBlock(Hash block, List<PublicKey> from) ->
+                    peers.requestBlock(chain.height() + 1, block, from);
+            case ConsensusEffect.Decided(Block block, CommitCertificate certificate) ->
+                    commit(new CertifiedBlock(block, certificate));
+            case ConsensusEffect.CertificateExtended(CommitCertificate certificate) ->
+                    extendCertificate(certificate);
+            case ConsensusEffect.FoundEvidence(var evidence) -> {
+                step.add(new Write.SaveEvidence(evidence));
+                step.add(new NodeReport.EvidenceFound(evidence));
+            }
+            case ConsensusEffect.Halted(String sentence) -> halt(sentence);
+        }
+    }
+
+    private void commit(CertifiedBlock block) {
+        Optional<String> refusal = chain.commit(block, finality.state()::isChecked);
+        if (refusal.isPresent()) {
+            commitFailed(block.block(), refusal.get());
+            return;
+        }
+        decided = deciding;
+        deciding = Optional.empty();
+        CommitCertificate certificate = block.certificate();
+        activity.signedHeight(certificate);
+        boolean missed =
+                !byCertificate && missedSlots.decided(step.now().isAfter(slot(block.height() + 1)));
+        Duration took = Duration.between(slot(block.height()), step.now());
+        budget.decided(BlockBudget.bytes(block.block()), certificate.round(), took);
+        step.add(
+                new NodeReport.BlockCommitted(
+                        block.height(),
+                        block.block().hash(),
+                        certificate.round(),
+                        certificate.signatures().size(),
+                        took,
+                        missed));
+    }
+
+    /**
+     * Handles a certified block that cannot be committed. If the block itself is sound, this node's UTXO set is corrupt
+     * and is rebuilt from the blocks. If the same block fails again after that, the node halts.
+     */
+    public void commitFailed(Block block, String reason) {
+        if (halted.isPresent()) {
+            return;
+        }
+        if (block.height() == rebuiltFor || !chain.isSoundSuccessor(block)) {
+            halt("a decided block cannot be committed: " + reason);
+            return;
+        }
+        halted =
+                Optional.of(
+                        "its UTXO set is corrupt and is being rebuilt from the blocks: " + reason);
+        step.add(new NodeReport.UtxoMismatch(block.height(), reason));
+        step.add(new Write.Rebuild(block.height()));
+        step.add(new NodeEffect.Restart());
+    }
+
+    /** Halts the node if this release does not support the rule set with this number. */
+    public void requireRules(int number) {
+        if (halted.isEmpty()) {
+            rules.obstacle(number)
+                    .ifPresent(reason -> {
+                        deciding = Optional.empty();
+                        halt(reason);
+                    });
+        }
+    }
+
+    private void extendCertificate(CommitCertificate certificate) {
+        if (certificate.height() == chain.height()) {
+            chain.extendCertificate(certificate);
+        }
+    }
+
+    private void halt(String reason) {
+        halted = Optional.of(reason);
+        step.add(new NodeReport.Halted(reason));
+    }
+
+    private Instant slot(long height) {
+        return settings.genesis().slotTime(height);
+    }
+
+    private void ownMessage(MemberMessage message) {
+        if (message instanceof Vote vote) {
+            recordVote(vote);
+        }
+    }
+
+    private void recordVote(Vote vote) {
+        activity.signed(vote.voter(), step.now());
+        if (vote.phase() == VoteStep.PRECOMMIT && vote.block().isPresent()) {
+            activity.signedHeight(vote.voter(), vote.height());
+        }
+    }
+
+    private void reportRound(ConsensusView view) {
+        reportedRound = view.round();
+        step.add(new NodeReport.RoundStarted(view.height(), view.round(), name(view.leader())));
+    }
+
+    private String name(PublicKey member) {
+        return chain.members().find(member).map(Member::name).orElseGet(member::toHex);
+    }
+}

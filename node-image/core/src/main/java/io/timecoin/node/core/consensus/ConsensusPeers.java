@@ -1,0 +1,99 @@
+package io.timecoin.node.core.consensus;
+
+import io.timecoin.node.certificate.commit.MemberMessage;
+import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.Capability;
+import io.timecoin.node.wire.ConsensusMessage;
+import io.timecoin.node.wire.ExtensionMessage;
+import io.timecoin.node.wire.ExtensionMessage.GetBlockProposal;
+import io.timecoin.node.wire.Message;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Sends consensus messages to the ready peers that support them. Reference nodes never get them, because a proposal
+ * stops such a node permanently (protocol.md, Reference nodes).
+ */
+public final class ConsensusPeers {
+    private final PeerTable table;
+    private final Step<NodeEffect> step;
+    private final ResendBackoff backoff;
+
+    public ConsensusPeers(PeerTable table, Step<NodeEffect> step) {
+        this.table = table;
+        this.step = step;
+        this.backoff = new ResendBackoff(step);
+    }
+
+    void broadcast(MemberMessage message) {
+        List<ConnectionId> to =
+                table.ready(peer -> peer.hasCapability(Capability.CONSENSUS)).stream()
+                        .filter(peer -> backoff.admits(peer, message))
+                        .toList();
+        backoff.report();
+        ConsensusMessage whole = ConsensusWire.toWire(message);
+        if (whole instanceof ConsensusMessage.BlockProposal proposal
+                && proposal.block().transactions().size() > 1) {
+            Map<Boolean, List<ConnectionId>> byForm =
+                    to.stream().collect(Collectors.partitioningBy(this::supportsCompactProposals));
+            sendAll(
+                    byForm.getOrDefault(true, List.of()),
+                    ExtensionMessage.CompactProposal.of(proposal));
+            sendAll(byForm.getOrDefault(false, List.of()), whole);
+        } else {
+            sendAll(to, whole);
+        }
+    }
+
+    private void sendAll(List<ConnectionId> to, Message message) {
+        if (!to.isEmpty()) {
+            step.add(new NodeAction.Send(to, message));
+        }
+    }
+
+    private boolean supportsCompactProposals(ConnectionId connection) {
+        return table.peer(connection)
+                .filter(peer -> peer.hasCapability(Capability.PROPOSALS))
+                .isPresent();
+    }
+
+    void send(PublicKey to, MemberMessage message) {
+        connection(to)
+                .filter(peer -> backoff.admits(peer, message))
+                .ifPresent(
+                        peer -> step.add(new NodeAction.Send(peer, ConsensusWire.toWire(message))));
+        backoff.report();
+    }
+
+    /** Requests a block from the voters that have it or, if none of them is connected, from all relaying peers. */
+    void requestBlock(long height, Hash block, List<PublicKey> from) {
+        List<ConnectionId> known = from.stream().flatMap(key -> connection(key).stream()).toList();
+        List<ConnectionId> to =
+                known.isEmpty() ? table.ready(peer -> peer.hasCapability(Capability.RELAY)) : known;
+        sendAll(to, new GetBlockProposal(height, block));
+    }
+
+    public void removeConnection(ConnectionId connection) {
+        backoff.removeConnection(connection);
+    }
+
+    public boolean supportsConsensus(ConnectionId connection) {
+        return table.peer(connection)
+                .filter(peer -> peer.hasCapability(Capability.CONSENSUS))
+                .isPresent();
+    }
+
+    private Optional<ConnectionId> connection(PublicKey key) {
+        return table.connection(NodeId.of(key)).filter(this::supportsConsensus);
+    }
+}

@@ -1,0 +1,158 @@
+package io.timecoin.node.core.consensus;
+
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.CommitSignature;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.consensus.ConsensusRecord;
+import io.timecoin.node.consensus.ConsensusStep;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.step.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Prevents double-signing by a masternode whose consensus record is lost or stale (consensus.md, Blocks).
+ *
+ * <p>A key that signed at height h had committed h − 1, so a quorum had committed h − 2. A node whose key signed
+ * recently therefore syncs to the height that a quorum proves and abstains from the next two heights. A key absent from
+ * the last {@link NodeStatus.Chain#RECENT} blocks signs at once: it is probably new, and a quorum may need it.
+ */
+public final class DoubleSignProtection {
+    /** How far above the highest height known to a quorum a key may have signed. */
+    static final int ABSTAINED_HEIGHTS = 2;
+
+    private final LocalChain chain;
+    private final PublicKey key;
+
+    private final Step<NodeEffect> step;
+
+    /** Whether the store had a current consensus record at startup, or a recovery has made the record irrelevant. */
+    private boolean hasRecord;
+
+    private Optional<ConsensusRecord> newest;
+    private OptionalLong through = OptionalLong.empty();
+
+    /** The last height at which the key approves no payments, or 0. Persisted, because voting resumes earlier. */
+    private long approvesAbove;
+
+    DoubleSignProtection(
+            LocalChain chain, PublicKey key, StoredChain found, Step<NodeEffect> step) {
+        this.chain = chain;
+        this.key = key;
+        this.hasRecord = found.record().isPresent();
+        this.newest = found.record();
+        this.approvesAbove = found.finality().abstainsThrough();
+        this.step = step;
+        chain.recentCertificates().forEach(this::checkRecordAgainst);
+    }
+
+    /**
+     * Discards the record if the key signed above it, which means that the disk was restored from a snapshot. A crash
+     * cannot cause this, because the record is synced before anything is sent.
+     */
+    public void checkRecordAgainst(CommitCertificate certificate) {
+        boolean isAboveRecord =
+                newest.filter(record -> record.height() < certificate.height()).isPresent();
+        if (isAboveRecord && certificate.round() != RecoveryId.ROUND && hasSigned(certificate)) {
+            hasRecord = false;
+        }
+    }
+
+    /** Persists the consensus record of the current height. */
+    void persist(ConsensusRecord record) {
+        newest = Optional.of(record);
+        step.add(new Write.SaveRecord(record.toBytes()));
+    }
+
+    /** Returns the stored record if it is for the next height. */
+    public Optional<ConsensusRecord> record() {
+        return newest.filter(found -> found.height() == chain.height() + 1);
+    }
+
+    /** Whether the store holds every vote and lock of the key, and the blocks below them. */
+    public boolean isIntact() {
+        return signedAbove().isEmpty() && allowsApprovals(chain.height());
+    }
+
+    /** Ends the abstention: the key signed the recovery that led to the head, and nothing yet in the new voter set. */
+    public void recovered() {
+        hasRecord = true;
+        through = OptionalLong.empty();
+        approvesAbove = 0;
+        step.add(new Write.Abstain(0));
+        persist(
+                new ConsensusRecord(
+                        chain.height(),
+                        0,
+                        ConsensusStep.COMMIT,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        List.of()));
+    }
+
+    private Optional<ConsensusRecord> signedAbove() {
+        return newest.filter(found -> found.height() > chain.height() + 1);
+    }
+
+    /** Whether a quorum of voters must report their heights before this node may start a height. */
+    public boolean needsQuorum() {
+        return !hasRecord && through.isEmpty() && chain.members().contains(key);
+    }
+
+    /** Whether the key may sign at the height that is starting. Call only when sync is complete. */
+    boolean allows(long height) {
+        if (hasRecord) {
+            // After a block reset, the node does not sign below the height of its last signature: a
+            // record of a lower height would overwrite the stored one.
+            return signedAbove().isEmpty();
+        }
+        if (through.isEmpty()) {
+            through = OptionalLong.of(hasSignedRecently() ? chain.height() + ABSTAINED_HEIGHTS : 0);
+            if (through.getAsLong() > 0) {
+                approvesAbove = through.getAsLong() + NodeStatus.Chain.RECENT;
+                step.add(new Write.Abstain(approvesAbove));
+            }
+        }
+        return height > through.getAsLong();
+    }
+
+    /** Returns the last height at which the key abstains, if the chain has not reached it yet. */
+    public OptionalLong abstainsThrough() {
+        if (signedAbove().isPresent()) {
+            return OptionalLong.of(signedAbove().get().height() - 1);
+        }
+        return through.isPresent() && through.getAsLong() > chain.height()
+                ? through
+                : OptionalLong.empty();
+    }
+
+    /**
+     * Whether the key may approve transactions and send lock reports. If the locks of its earlier approvals may be
+     * lost, it waits until blocks include the payments that it helped to certify. A masternode that left before it
+     * signed anything has no record either, but the others need its lock report.
+     */
+    boolean allowsApprovals(long height) {
+        if (approvesAbove > 0 && height <= approvesAbove) {
+            return false;
+        }
+        return hasRecord
+                || through.isPresent()
+                || (!chain.members().contains(key) && !hasSignedRecently());
+    }
+
+    private boolean hasSignedRecently() {
+        return chain.recentCertificates().stream().anyMatch(this::hasSigned);
+    }
+
+    private boolean hasSigned(CommitCertificate certificate) {
+        return certificate.signatures().stream().map(CommitSignature::voter).anyMatch(key::equals);
+    }
+}

@@ -1,0 +1,64 @@
+package io.timecoin.node.core.event;
+
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.recovery.RecoveryRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** An input to the node's state machine. */
+public sealed interface NodeEvent {
+    /** Starts the node. This is the first event and occurs once. */
+    record Started() implements NodeEvent {}
+
+    /** An event about a connection or the configured peers. */
+    record Peers(PeerEvent event) implements NodeEvent {}
+
+    /**
+     * A client submits a transaction.
+     *
+     * @param ticket identifies the submission in {@link NodeAction.Answer}
+     */
+    record Submitted(long ticket, Transaction transaction) implements NodeEvent {}
+
+    /**
+     * Requests a shutdown as soon as the chain can tolerate losing this node.
+     *
+     * @param grace the time after which the node stops regardless; zero stops it at once
+     */
+    record ShutdownRequested(Duration grace) implements NodeEvent {}
+
+    /**
+     * A platform manages this node's rollouts.
+     *
+     * @param isFinal whether the running version will no longer be rolled back
+     */
+    record RolloutKnown(boolean isFinal) implements NodeEvent {}
+
+    /**
+     * The node's owner requests a step of a recovery.
+     *
+     * @param ticket identifies the request in {@link NodeAction.RecoveryAnswered}
+     */
+    record RecoveryRequested(long ticket, RecoveryRequest request) implements NodeEvent {}
+
+    /** Replaces the list of recovery records that the node's owner accepts. */
+    record RecoveriesAccepted(List<RecoveryId> ids) implements NodeEvent {
+        public RecoveriesAccepted {
+            ids = List.copyOf(ids);
+        }
+    }
+
+    /** Replaces the list of masternodes that the node's owner endorses for a seat. */
+    record Endorsed(Set<NodeId> masternodes) implements NodeEvent {
+        public Endorsed {
+            masternodes = Set.copyOf(masternodes);
+        }
+    }
+
+    /** A timer that the node armed has fired. */
+    record TimerFired(NodeTimer timer) implements NodeEvent {}
+}

@@ -1,0 +1,29 @@
+package io.timecoin.node.core.event;
+
+import io.timecoin.node.consensus.ConsensusTimeout;
+import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.peers.api.PeerTimer;
+import io.timecoin.node.shutdown.ShutdownTimer;
+import io.timecoin.node.sync.SyncTimer;
+
+/** Identifies a timer of the node. Arming a timer replaces an equal one. */
+public sealed interface NodeTimer {
+    record Peers(PeerTimer timer) implements NodeTimer {}
+
+    record Consensus(ConsensusTimeout timeout) implements NodeTimer {}
+
+    record Sync(SyncTimer timer) implements NodeTimer {}
+
+    record Finality(FinalityTimer timer) implements NodeTimer {}
+
+    record Shutdown(ShutdownTimer timer) implements NodeTimer {}
+
+    /** The next heartbeat is due. */
+    record HeartbeatDue() implements NodeTimer {}
+
+    /** The notice is due to be repeated for voters that have no direct connection to this node. */
+    record PresenceDue() implements NodeTimer {}
+
+    /** The slot of the height opens by the local clock. */
+    record SlotOpens(long height) implements NodeTimer {}
+}

@@ -1,0 +1,101 @@
+package io.timecoin.node.core.event;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.api.ReportedPayment;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.RecoveryState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** A change to the store that must be on disk before any {@link NodeAction} of the same or a later step is performed. */
+public sealed interface Write extends NodeEffect {
+    /** Replaces the stored consensus record. */
+    record SaveRecord(Bytes consensusRecord) implements Write {}
+
+    /**
+     * Stores a block as the new head, together with its changes to the UTXO set.
+     *
+     * @param after the chain state after the block
+     * @param membership the masternodes after the block, if it changes them
+     */
+    record Commit(
+            CertifiedBlock block,
+            ChainState after,
+            List<UtxoChange> changes,
+            Optional<Membership> membership)
+            implements Write {
+        public Commit {
+            changes = List.copyOf(changes);
+        }
+    }
+
+    /** Stores a backfilled block below the lowest stored one. Its certificate may already be stored. */
+    record SaveBackfilled(CertifiedBlock block) implements Write {}
+
+    /** Replaces the certificate of a stored block with one that has more signatures. */
+    record ReplaceCertificate(CommitCertificate certificate) implements Write {}
+
+    /**
+     * Stores a transaction and locks all its inputs for it.
+     *
+     * @param lockedAt seconds since 1970
+     */
+    record Lock(Transaction transaction, long lockedAt) implements Write {}
+
+    /**
+     * Marks an output as contested, which locks it against every transaction.
+     *
+     * @param lockedAt seconds since 1970
+     */
+    record Contest(OutPoint outpoint, long lockedAt) implements Write {}
+
+    /** Records that the locks of all voter sets before this one have been taken over. */
+    record Adopted(long set) implements Write {}
+
+    /** Stores a payment that a lock report names. */
+    record SaveReported(ReportedPayment payment) implements Write {}
+
+    /** Deletes the reported payment, which awaits this parent. */
+    record DeleteReported(Hash txid, Hash awaited) implements Write {}
+
+    /** Deletes all reported payments. */
+    record ClearReported() implements Write {}
+
+    /** Records that the key approves no payments up to this height, because its earlier locks are lost; 0 clears it. */
+    record Abstain(long through) implements Write {}
+
+    /** Replaces the stored recovery state. */
+    record SaveRecovery(RecoveryState state) implements Write {}
+
+    /** Stores the finality certificate of a transaction. */
+    record SaveCertificate(FinalityCertificate certificate) implements Write {}
+
+    /** Stores evidence of double-signing. The newest evidence of each kind per masternode is enough. */
+    record SaveEvidence(Evidence evidence) implements Write {}
+
+    /** Replaces the stored durations for which masternodes have been silent. */
+    record SaveAbsences(SortedMap<PublicKey, Duration> absences) implements Write {}
+
+    /** Stores the number of slots that the chain has missed. */
+    record SaveMissedSlots(long count) implements Write {}
+
+    /**
+     * Marks the UTXO set as different from the certified one, so that it is rebuilt from the blocks when the store is
+     * next opened (consensus.md, Faults).
+     *
+     * @param height the height of the block that does not apply to it
+     */
+    record Rebuild(long height) implements Write {}
+}

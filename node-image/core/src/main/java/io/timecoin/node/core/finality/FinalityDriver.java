@@ -1,0 +1,408 @@
+package io.timecoin.node.core.finality;
+
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.certificate.finality.FinalityVerifier;
+import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.UtxoSource;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.peers.MessageRelay;
+import io.timecoin.node.core.state.BlockBudget;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.core.state.VoterActivity;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.finality.BlockContent;
+import io.timecoin.node.finality.Finality;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.FinalityEffect;
+import io.timecoin.node.finality.api.FinalityEvent;
+import io.timecoin.node.finality.api.FinalityStore;
+import io.timecoin.node.finality.api.FinalityTimer;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.FinalityMessage;
+import io.timecoin.node.wire.FinalityMessage.FinalityProof;
+import io.timecoin.node.wire.FinalityMessage.FinalityProofs;
+import io.timecoin.node.wire.FinalityMessage.GetFinality;
+import io.timecoin.node.wire.FinalityMessage.GetLockReports;
+import io.timecoin.node.wire.FinalityMessage.LockReports;
+import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Connects the {@link Finality} state machine to the chain and the peers. */
+public final class FinalityDriver implements FinalityChain {
+
+    /** The maximum bytes that each masternode adds to a block's coinbase and reward list. */
+    private static final long MEMBER_BYTES = 128;
+
+    /** The header, the coinbase frame and its commitment take at most this many times {@link #MEMBER_BYTES}. */
+    private static final long FIXED_PARTS = 3;
+
+    private final LocalChain chain;
+    private final FinalityPeers peers;
+    private final MessageRelay relay;
+    private final SignatureVerifier signatures;
+    private final BlockBudget budget;
+    private final VoterActivity activity;
+    private final BooleanSupplier mayApprove;
+    private final Step<NodeEffect> step;
+    private final FutureFinalityBuffer early = new FutureFinalityBuffer();
+    private final LockReportLimiter reportRequests = new LockReportLimiter();
+    private final Finality finality;
+    private final CertificateFetcher requests;
+    private final Genesis genesis;
+    private final AncestorLimitPolicy ancestorLimit;
+    private boolean owesProbe;
+    private List<Hash> lackedByBlocks = List.of();
+    private List<Hash> lackedByProposals = List.of();
+
+    /** Creates the driver; {@code mayApprove} returns whether this node has caught up and its key may sign. */
+    public FinalityDriver(
+            NodeSettings settings,
+            LocalChain chain,
+            FinalityStore stored,
+            FinalityPeers peers,
+            MessageRelay relay,
+            SignatureVerifier signatures,
+            BlockBudget budget,
+            VoterActivity activity,
+            BooleanSupplier mayApprove,
+            Step<NodeEffect> step) {
+        this.chain = chain;
+        this.peers = peers;
+        this.relay = relay;
+        this.signatures = signatures;
+        this.budget = budget;
+        this.activity = activity;
+        this.mayApprove = mayApprove;
+        this.step = step;
+        this.genesis = settings.genesis();
+        this.ancestorLimit = new AncestorLimitPolicy(settings.local().signer().publicKey(), chain);
+        this.finality =
+                new Finality(
+                        this,
+                        chain.transactionRules(),
+                        Optional.of(settings.local().signer()),
+                        stored);
+        this.requests = new CertificateFetcher(finality::isCertified);
+    }
+
+    @Override
+    public UtxoSource unspent() {
+        return chain.unspent();
+    }
+
+    @Override
+    public MemberSet members() {
+        return chain.members();
+    }
+
+    @Override
+    public long set() {
+        return chain.membership().number();
+    }
+
+    @Override
+    public Optional<MemberSet> setOf(long number) {
+        return chain.membership().setOf(number);
+    }
+
+    @Override
+    public RuleSet rules() {
+        return chain.rules();
+    }
+
+    @Override
+    public long blockBytes() {
+        return budget.bytes();
+    }
+
+    @Override
+    public boolean allowsLongChains() {
+        return ancestorLimit.areAllowed();
+    }
+
+    @Override
+    public boolean mayApprove() {
+        return mayApprove.getAsBoolean();
+    }
+
+    /** Returns the state machine, for queries about pending and final transactions. */
+    public Finality state() {
+        return finality;
+    }
+
+    public void start() {
+        feed(new FinalityEvent.Started());
+    }
+
+    /** Sends a voter the newest approvals: after a restart it lacks payments that clients may spend next. */
+    public void peerReady(ConnectionId connection, PeerInfo peer) {
+        ancestorLimit.peerReady(peer);
+        if (peers.isMember(connection) && peers.supportsFinality(connection)) {
+            owesProbe = true;
+            probeUnlessDialling();
+            finality.newestApprovals()
+                    .forEach(batch ->
+                            step.add(new NodeAction.Send(connection, FinalityWire.toWire(batch))));
+        }
+    }
+
+    public void submitted(long ticket, Transaction transaction) {
+        feed(new FinalityEvent.Submitted(ticket, transaction));
+    }
+
+    /** Has this masternode approve the liveness probe within seconds. */
+    public void probe() {
+        feed(new FinalityEvent.ProbeRequested());
+    }
+
+    public void timedOut(FinalityTimer timer) {
+        probeUnlessDialling();
+        feed(new FinalityEvent.TimerFired(timer));
+    }
+
+    /** A probe goes to all peers, so one is enough for all the connections that are opened at startup. */
+    private void probeUnlessDialling() {
+        if (owesProbe && !peers.isDialling()) {
+            owesProbe = false;
+            probe();
+        }
+    }
+
+    /** Applies a committed block, then processes the buffered messages of a voter set that it starts. */
+    public void committed(Block block) {
+        feed(new FinalityEvent.Committed(block));
+        early.take(set()).forEach(waited -> received(waited.from(), waited.message()));
+    }
+
+    public void recovered(FinalityEvent.Recovered stated) {
+        feed(stated);
+    }
+
+    /** Handles a gossiped transaction. One that a voter sent is not relayed: it reaches the other voters directly. */
+    public void received(ConnectionId from, TransactionBroadcast broadcast) {
+        feed(new FinalityEvent.Gossiped(broadcast.transaction(), !peers.isMember(from)));
+    }
+
+    public void received(ConnectionId from, FinalityMessage message) {
+        switch (message) {
+            case TransactionApprovals approvals -> receivedApprovals(from, approvals);
+            case LockReports report -> receivedReport(from, report);
+            case GetLockReports(long wanted) -> answerReportRequest(from, wanted);
+            case GetFinality(List<Hash> txids) -> answer(from, txids);
+            case FinalityProofs(List<FinalityProof> proofs) -> receivedProofs(from, proofs);
+        }
+    }
+
+    /** Selects the transactions for this node's block in a round. */
+    public BlockContent includable(int round) {
+        long rest = MEMBER_BYTES * (chain.membership().registered().size() + FIXED_PARTS);
+        Duration sinceSlot = Duration.between(genesis.slotTime(chain.height() + 1), step.now());
+        long bytes = Math.min(budget.bytes(round, sinceSlot), BlockRules.MAX_BLOCK_BYTES - rest);
+        return finality.contents().selectForBlock(step.now(), bytes, ancestorLimit.fitBlocks());
+    }
+
+    /** Requests the certificates that this node needs to vote for blocks, replacing the previous request. */
+    public void request(List<Hash> txids) {
+        lackedByBlocks = txids;
+        requestMissing();
+    }
+
+    /** Requests the transactions that compact proposals are missing, replacing the previous request. */
+    public void requestProposed(List<Hash> txids) {
+        lackedByProposals = txids;
+        requestMissing();
+    }
+
+    private void requestMissing() {
+        requests.setMissing(
+                Stream.concat(lackedByBlocks.stream(), lackedByProposals.stream()).toList());
+        sendRequests();
+    }
+
+    private void sendRequests() {
+        requests.next(peers.reachableMembers(), step.now())
+                .forEach(page -> peers.ask(page.txids(), List.of(page.to())));
+    }
+
+    private void receivedProofs(ConnectionId from, List<FinalityProof> proofs) {
+        int before = finality.size().transactions();
+        proofs.forEach(proof -> receivedProof(from, proof));
+        // A response holds few payments, and a node that was offline may be missing thousands.
+        if (finality.size().transactions() > before) {
+            finality.requestUnknownTransactions().ifPresent(this::perform);
+        }
+        peers.key(from).ifPresent(requests::answered);
+        peers.key(from)
+                .ifPresent(key -> finality.requestReportedPayments(key).forEach(this::perform));
+        sendRequests();
+    }
+
+    private void receivedApprovals(ConnectionId from, TransactionApprovals approvals) {
+        if (approvals.set() != set()) {
+            early.add(from, approvals.set(), set(), approvals);
+            return;
+        }
+        Optional<ApprovalBatch> batch = FinalityWire.parse(approvals);
+        batch.flatMap(verifier(members())::faultOf)
+                .ifPresentOrElse(
+                        fault -> refuse(from, fault),
+                        () ->
+                                batch.ifPresent(checked -> {
+                                    approved(checked);
+                                    relay.relay(
+                                            from, checked.voter(), checked.signature(), approvals);
+                                }));
+    }
+
+    private void approved(ApprovalBatch batch) {
+        activity.approved(batch, step.now());
+        feed(new FinalityEvent.Approved(batch));
+    }
+
+    private void receivedReport(ConnectionId from, LockReports message) {
+        if (setOf(message.set()).isEmpty()) {
+            early.add(from, message.set(), set(), message);
+            return;
+        }
+        Optional<LockReport> report = FinalityWire.parse(message);
+        report.flatMap(this::faultOf)
+                .ifPresentOrElse(
+                        fault -> refuse(from, fault),
+                        () ->
+                                report.ifPresent(checked -> {
+                                    feed(new FinalityEvent.Reported(checked));
+                                    relay.relay(
+                                            from, checked.voter(), checked.signature(), message);
+                                }));
+    }
+
+    private void receivedProof(ConnectionId from, FinalityProof proof) {
+        Transaction transaction = proof.transaction();
+        // A certificate of an unknown set proves nothing, but its transaction may be a missing one.
+        Optional<FinalityCertificate> certificate =
+                proof.certificate()
+                        .map(data -> FinalityWire.parse(transaction.txid(), data))
+                        .filter(shown -> setOf(shown.set()).isPresent());
+        Optional<String> fault = certificate.flatMap(this::faultOf);
+        if (fault.isPresent()) {
+            refuse(from, fault.get());
+            return;
+        }
+        feed(
+                certificate
+                        .<FinalityEvent>map(checked ->
+                                new FinalityEvent.Certified(checked, Optional.of(transaction)))
+                        .orElseGet(() -> new FinalityEvent.Gossiped(transaction, false)));
+    }
+
+    private void answerReportRequest(ConnectionId from, long wanted) {
+        if (peers.key(from)
+                .filter(key -> finality.mayRequestReport(wanted, key))
+                .filter(key -> reportRequests.admit(key, step.now()))
+                .isPresent()) {
+            finality.reportOf(wanted)
+                    .forEach(
+                            part -> step.add(new NodeAction.Send(from, FinalityWire.toWire(part))));
+        }
+    }
+
+    private void answer(ConnectionId from, List<Hash> txids) {
+        List<FinalityProof> proofs = FinalityWire.answer(txids, finality.contents());
+        if (!proofs.isEmpty()) {
+            step.add(new NodeAction.Send(from, new FinalityProofs(proofs)));
+        }
+    }
+
+    /** Returns why a certificate of a known voter set is invalid, if it is. */
+    private Optional<String> faultOf(FinalityCertificate certificate) {
+        return setOf(certificate.set())
+                .flatMap(members -> verifier(certificate.set(), members).faultOf(certificate));
+    }
+
+    private Optional<String> faultOf(LockReport report) {
+        return signersOf(report)
+                .flatMap(signers -> verifier(report.set(), signers).faultOf(report));
+    }
+
+    private FinalityVerifier verifier(MemberSet members) {
+        return verifier(set(), members);
+    }
+
+    private FinalityVerifier verifier(long number, MemberSet members) {
+        return new FinalityVerifier(chain.chainId(), number, members, signatures);
+    }
+
+    private void refuse(ConnectionId from, String sentence) {
+        step.add(new NodeReport.MessageRefused(from, sentence));
+    }
+
+    private void feed(FinalityEvent event) {
+        for (FinalityEffect effect : finality.step(event, step.now())) {
+            perform(effect);
+        }
+    }
+
+    private void perform(FinalityEffect effect) {
+        switch (effect) {
+            case FinalityEffect.Lock(Transaction transaction, long lockedAt) ->
+                    step.add(new Write.Lock(transaction, lockedAt));
+            case FinalityEffect.Contest(OutPoint outpoint, long lockedAt) ->
+                    step.add(new Write.Contest(outpoint, lockedAt));
+            case FinalityEffect.Adopted(long adopted) -> step.add(new Write.Adopted(adopted));
+            case FinalityEffect.KeepReported(var payment) ->
+                    step.add(new Write.SaveReported(payment));
+            case FinalityEffect.DeleteReported(Hash txid, Hash awaited) ->
+                    step.add(new Write.DeleteReported(txid, awaited));
+            case FinalityEffect.ClearReported() -> step.add(new Write.ClearReported());
+            case FinalityEffect.Report(LockReport report) ->
+                    peers.broadcastToMembers(FinalityWire.toWire(report));
+            case FinalityEffect.AskReports(long wanted) ->
+                    peers.broadcastToMembers(new GetLockReports(wanted));
+            case FinalityEffect.Keep(FinalityCertificate certificate) ->
+                    step.add(new Write.SaveCertificate(certificate));
+            case FinalityEffect.FoundEvidence(var evidence) -> {
+                step.add(new Write.SaveEvidence(evidence));
+                step.add(new NodeReport.EvidenceFound(evidence));
+            }
+            case FinalityEffect.Relay(Transaction transaction) ->
+                    peers.relay(new TransactionBroadcast(transaction));
+            case FinalityEffect.Show(Transaction transaction, var certificate) ->
+                    peers.broadcastToMembers(
+                            new FinalityProofs(
+                                    List.of(
+                                            FinalityWire.toWire(
+                                                    transaction, Optional.of(certificate)))));
+            case FinalityEffect.Approve(ApprovalBatch batch) -> {
+                activity.approved(batch, step.now());
+                peers.broadcast(FinalityWire.toWire(batch));
+            }
+            case FinalityEffect.Ask(List<Hash> txids, var from) -> peers.ask(txids, from);
+            case FinalityEffect.Answer(long ticket, var outcome) ->
+                    step.add(new NodeAction.Answer(ticket, outcome));
+            case FinalityEffect.Notify(var notice) -> step.add(new NodeAction.Notify(notice));
+            case FinalityEffect.Arm(FinalityTimer timer, Duration after) ->
+                    step.add(new NodeEffect.Arm(new NodeTimer.Finality(timer), after));
+        }
+    }
+}

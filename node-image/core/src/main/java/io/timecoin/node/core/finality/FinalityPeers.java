@@ -1,0 +1,113 @@
+package io.timecoin.node.core.finality;
+
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.Capability;
+import io.timecoin.node.wire.FinalityMessage;
+import io.timecoin.node.wire.FinalityMessage.GetFinality;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import java.util.List;
+import java.util.Optional;
+
+/** Sends transactions to all ready peers, and finality messages to those that support them. */
+public final class FinalityPeers {
+    private final PeerTable table;
+    private final LocalChain chain;
+    private final Step<NodeEffect> step;
+    private final ReferenceRelayLimiter pace;
+    private int asked;
+
+    public FinalityPeers(PeerTable table, LocalChain chain, Step<NodeEffect> step) {
+        this.table = table;
+        this.chain = chain;
+        this.step = step;
+        this.pace = new ReferenceRelayLimiter(step);
+    }
+
+    boolean isMember(ConnectionId connection) {
+        return key(connection).filter(chain::isVoter).isPresent();
+    }
+
+    boolean isDialling() {
+        return table.isDialling(step.now());
+    }
+
+    boolean supportsFinality(ConnectionId connection) {
+        return table.peer(connection)
+                .filter(peer -> peer.hasCapability(Capability.FINALITY))
+                .isPresent();
+    }
+
+    /** Relays a transaction, including to reference nodes if their rate and size limits allow it. */
+    void relay(TransactionBroadcast broadcast) {
+        List<ConnectionId> all = table.ready();
+        List<ConnectionId> ours = table.ready(peer -> !peer.isReference());
+        boolean toAll = ours.size() == all.size() || pace.admits(broadcast.transaction());
+        List<ConnectionId> to = toAll ? all : ours;
+        if (!toAll) {
+            step.add(new NodeReport.TransactionHeldBack(broadcast.transaction().txid()));
+        }
+        if (!to.isEmpty()) {
+            step.add(new NodeAction.Send(to, broadcast));
+        }
+    }
+
+    void broadcast(FinalityMessage message) {
+        send(Capability.FINALITY, message);
+    }
+
+    /** Broadcasts a message to the peers that support voter set changes. */
+    void broadcastToMembers(FinalityMessage message) {
+        send(Capability.MEMBERSHIP, message);
+    }
+
+    private void send(String capability, FinalityMessage message) {
+        List<ConnectionId> to = table.ready(peer -> peer.hasCapability(capability));
+        if (!to.isEmpty()) {
+            step.add(new NodeAction.Send(to, message));
+        }
+    }
+
+    /** Requests transactions from the given voters in rotation, or from any voter if none is connected. */
+    void ask(List<Hash> txids, List<PublicKey> from) {
+        List<ConnectionId> known = from.stream().flatMap(key -> connection(key).stream()).toList();
+        List<ConnectionId> to =
+                known.isEmpty()
+                        ? reachableMembers().stream()
+                                .flatMap(key -> connection(key).stream())
+                                .toList()
+                        : known;
+        if (!to.isEmpty()) {
+            step.add(
+                    new NodeAction.Send(
+                            to.get(Math.floorMod(asked++, to.size())), new GetFinality(txids)));
+        }
+    }
+
+    /** Returns the other voters that are connected and support finality messages. */
+    List<PublicKey> reachableMembers() {
+        return chain.members().members().stream()
+                .map(Member::publicKey)
+                .filter(key -> connection(key).isPresent())
+                .toList();
+    }
+
+    /** Returns the key of a peer, if it has authenticated. */
+    Optional<PublicKey> key(ConnectionId connection) {
+        return table.peer(connection).flatMap(PeerInfo::publicKey);
+    }
+
+    private Optional<ConnectionId> connection(PublicKey key) {
+        return table.connection(NodeId.of(key)).filter(this::supportsFinality);
+    }
+}

@@ -1,0 +1,146 @@
+package io.timecoin.node.core.finality;
+
+import io.timecoin.node.certificate.finality.Approval;
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.certificate.finality.MerklePath;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.MempoolView;
+import io.timecoin.node.wire.FinalityMessage.ApprovalData;
+import io.timecoin.node.wire.FinalityMessage.CertificateData;
+import io.timecoin.node.wire.FinalityMessage.FinalityProof;
+import io.timecoin.node.wire.FinalityMessage.LockReports;
+import io.timecoin.node.wire.FinalityMessage.PathStep;
+import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Converts approvals, lock reports and finality certificates to and from wire messages. */
+final class FinalityWire {
+    /**
+     * The binary size limit of the transactions and certificates in one response; as JSON arrays they take five times
+     * as much. It is small so that votes do not wait long behind a response.
+     */
+    private static final long ANSWER_BYTES = 64 * 1024;
+
+    /** The binary size of an approval without its Merkle path: key and signature. */
+    private static final long APPROVAL_BYTES = 96;
+
+    /** The binary size of one level of a Merkle path: a hash and its side. */
+    private static final long STEP_BYTES = 33;
+
+    private FinalityWire() {}
+
+    /** Returns the known requested transactions with their certificates, up to the response size limit. */
+    static List<FinalityProof> answer(List<Hash> txids, MempoolView contents) {
+        List<FinalityProof> proofs = new ArrayList<>();
+        long bytes = 0;
+        for (Hash txid : txids) {
+            Optional<MempoolView.Known> known = contents.known(txid);
+            if (known.isPresent() && bytes < ANSWER_BYTES) {
+                bytes += bytes(known.get());
+                proofs.add(toWire(known.get().transaction(), known.get().certificate()));
+            }
+        }
+        return proofs;
+    }
+
+    private static long bytes(MempoolView.Known known) {
+        return Bincode.size(known.transaction())
+                + known.certificate().stream()
+                        .flatMap(certificate -> certificate.approvals().stream())
+                        .mapToLong(approval ->
+                                APPROVAL_BYTES + STEP_BYTES * approval.path().steps().size())
+                        .sum();
+    }
+
+    static TransactionApprovals toWire(ApprovalBatch batch) {
+        return new TransactionApprovals(
+                batch.set(), batch.txids(), batch.voter(), batch.signature());
+    }
+
+    /** Parses approvals; returns empty if the message has no txids. */
+    static Optional<ApprovalBatch> parse(TransactionApprovals approvals) {
+        return approvals.txids().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new ApprovalBatch(
+                                approvals.set(),
+                                approvals.txids(),
+                                approvals.voter(),
+                                approvals.signature()));
+    }
+
+    static LockReports toWire(LockReport report) {
+        return new LockReports(
+                report.set(),
+                report.whole(),
+                report.part(),
+                report.parts(),
+                report.txids(),
+                report.voter(),
+                report.signature(),
+                report.takenOver());
+    }
+
+    /** Parses one part of a lock report; returns empty if its part numbers are out of range. */
+    static Optional<LockReport> parse(LockReports report) {
+        boolean possible =
+                report.part() >= 0
+                        && report.part() < report.parts()
+                        && report.parts() <= LockReport.MAX_PARTS;
+        return possible
+                ? Optional.of(
+                        new LockReport(
+                                report.set(),
+                                report.whole(),
+                                report.part(),
+                                report.parts(),
+                                report.txids(),
+                                report.voter(),
+                                report.signature(),
+                                report.takenOver()))
+                : Optional.empty();
+    }
+
+    static FinalityProof toWire(
+            Transaction transaction, Optional<FinalityCertificate> certificate) {
+        return new FinalityProof(transaction, certificate.map(FinalityWire::toWire));
+    }
+
+    static FinalityCertificate parse(Hash txid, CertificateData certificate) {
+        return new FinalityCertificate(
+                txid,
+                certificate.set(),
+                certificate.approvals().stream().map(FinalityWire::parse).toList());
+    }
+
+    private static CertificateData toWire(FinalityCertificate certificate) {
+        return new CertificateData(
+                certificate.set(),
+                certificate.approvals().stream().map(FinalityWire::toWire).toList());
+    }
+
+    private static ApprovalData toWire(Approval approval) {
+        return new ApprovalData(
+                approval.voter(),
+                approval.signature(),
+                approval.path().steps().stream()
+                        .map(step -> new PathStep(step.left(), step.sibling()))
+                        .toList());
+    }
+
+    private static Approval parse(ApprovalData approval) {
+        return new Approval(
+                approval.voter(),
+                approval.signature(),
+                new MerklePath(
+                        approval.path().stream()
+                                .map(step -> new MerklePath.Step(step.left(), step.sibling()))
+                                .toList()));
+    }
+}

@@ -1,0 +1,183 @@
+package io.timecoin.node.core.peers;
+
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.step.BoundedMap;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.Capability;
+import io.timecoin.node.wire.MasternodeMessage;
+import io.timecoin.node.wire.MemberNotice;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.PassOn;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Relays a voter's signed messages to nodes that have no direct connection to it (protocol.md, Connections). A node
+ * that lacks a connection subscribes at a few other voters. A fully connected node causes no relay traffic.
+ */
+public final class MessageRelay {
+    /** Relays per missing voter: enough to tolerate a failure, and few enough for large blocks. */
+    private static final int RELAYS = 3;
+
+    /** A standby uses one relay: it does not vote, it fetches what it misses, and there may be a thousand standbys. */
+    private static final int STANDBY_RELAYS = 1;
+
+    /** Relays rotate at this interval, because a relay may not be connected to the voter either. */
+    private static final Duration ROTATION_INTERVAL = Duration.ofSeconds(10);
+
+    /** The time between checks for missing voters, which gives connections time to open or recover. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /**
+     * While dials are queued, only one in this many checks subscribes at relays: most of the missing peers are about to
+     * connect, and relaying for all of them would triple the traffic just when the node is busiest.
+     */
+    private static final int POLLS_WHILE_DIALLING = 300;
+
+    /** Duplicates are dropped for this long: less than the resend interval, and more than a relay loop takes. */
+    private static final Duration DEDUP_WINDOW = Duration.ofMillis(400);
+
+    /** Signatures kept to detect duplicates: more than a large network sends within {@link #DEDUP_WINDOW}. */
+    private static final int DEDUP_CAPACITY = 4_096;
+
+    private final PublicKey own;
+    private final LocalChain chain;
+    private final PeerTable peers;
+    private final Step<NodeEffect> step;
+    private final SortedMap<ConnectionId, SortedSet<PublicKey>> wanted = new TreeMap<>();
+    private final SortedMap<ConnectionId, SortedSet<PublicKey>> asked = new TreeMap<>();
+    private final Map<Signature, Instant> passed = new BoundedMap<>(DEDUP_CAPACITY);
+
+    private Instant nextPoll = Instant.MIN;
+    private int skippedPolls;
+
+    public MessageRelay(PublicKey own, LocalChain chain, PeerTable peers, Step<NodeEffect> step) {
+        this.own = own;
+        this.chain = chain;
+        this.peers = peers;
+        this.step = step;
+    }
+
+    /** Drops the subscriptions of a closed connection. */
+    public void removeConnection(ConnectionId connection) {
+        wanted.remove(connection);
+        asked.remove(connection);
+    }
+
+    /** Replaces the set of voters whose messages a peer wants relayed. */
+    public void received(ConnectionId from, PassOn message) {
+        if (message.authors().isEmpty()) {
+            wanted.remove(from);
+        } else {
+            wanted.put(from, new TreeSet<>(message.authors()));
+        }
+    }
+
+    /** Relays a verified message to the peers that subscribed to its author. */
+    public void relay(ConnectionId from, PublicKey author, Signature signature, Message message) {
+        if (wanted.isEmpty()) {
+            return;
+        }
+        List<ConnectionId> to =
+                wanted.entrySet().stream()
+                        .filter(entry -> entry.getValue().contains(author))
+                        .map(Map.Entry::getKey)
+                        .filter(connection -> !connection.equals(from))
+                        .filter(connection ->
+                                !(message instanceof MasternodeMessage.HeartbeatAttestation
+                                        && isStandby(connection)))
+                        .toList();
+        // A notice caught in a relay loop would make its author appear alive.
+        Duration repetition =
+                message instanceof MemberNotice ? PresenceTracker.DEDUP_WINDOW : DEDUP_WINDOW;
+        if (!to.isEmpty() && isDue(signature, repetition)) {
+            step.add(new NodeAction.Send(to, message));
+        }
+    }
+
+    private boolean isStandby(ConnectionId connection) {
+        return peers.peer(connection)
+                .flatMap(PeerInfo::publicKey)
+                .flatMap(chain.membership()::standby)
+                .isPresent();
+    }
+
+    private boolean isDue(Signature signature, Duration repetition) {
+        Instant last = passed.remove(signature);
+        boolean isDue = last == null || !step.now().isBefore(last.plus(repetition));
+        passed.put(signature, isDue ? step.now() : last);
+        return isDue;
+    }
+
+    /** Periodically checks which voters are not connected, and subscribes to their messages. */
+    public void recheck() {
+        if (step.now().isBefore(nextPoll)) {
+            return;
+        }
+        boolean isFirst = nextPoll.equals(Instant.MIN);
+        nextPoll = step.now().plus(POLL_INTERVAL);
+        skippedPolls++;
+        if (!isFirst && (!peers.isDialling(step.now()) || skippedPolls >= POLLS_WHILE_DIALLING)) {
+            skippedPolls = 0;
+            updateSubscriptions();
+        }
+    }
+
+    private void updateSubscriptions() {
+        List<ConnectionId> relays =
+                peers.ready(peer ->
+                        peer.hasCapability(Capability.RELAY)
+                                && peer.publicKey().filter(chain::isVoter).isPresent());
+        SortedMap<ConnectionId, SortedSet<PublicKey>> now = new TreeMap<>();
+        if (!relays.isEmpty()) {
+            disconnectedVoters().forEach(author -> choose(relays, author, now));
+        }
+        Set<ConnectionId> told = new TreeSet<>(asked.keySet());
+        told.addAll(now.keySet());
+        for (ConnectionId peer : told) {
+            SortedSet<PublicKey> authors = now.getOrDefault(peer, new TreeSet<>());
+            if (!authors.equals(asked.get(peer))) {
+                step.add(new NodeAction.Send(peer, new PassOn(new ArrayList<>(authors))));
+            }
+        }
+        asked.clear();
+        asked.putAll(now);
+    }
+
+    private List<PublicKey> disconnectedVoters() {
+        return chain.members().members().stream()
+                .filter(member -> !member.publicKey().equals(own))
+                .filter(member -> peers.connection(member.nodeId()).isEmpty())
+                .map(Member::publicKey)
+                .toList();
+    }
+
+    private void choose(
+            List<ConnectionId> relays,
+            PublicKey author,
+            SortedMap<ConnectionId, SortedSet<PublicKey>> chosen) {
+        long turn = step.now().getEpochSecond() / ROTATION_INTERVAL.toSeconds();
+        int count = chain.membership().standby(own).isPresent() ? STANDBY_RELAYS : RELAYS;
+        int first = Math.floorMod(author.hashCode() + turn * count, relays.size());
+        for (int i = 0; i < Math.min(count, relays.size()); i++) {
+            chosen.computeIfAbsent(relays.get((first + i) % relays.size()), _ -> new TreeSet<>())
+                    .add(author);
+        }
+    }
+}

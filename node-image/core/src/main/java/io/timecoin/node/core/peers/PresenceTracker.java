@@ -1,0 +1,160 @@
+package io.timecoin.node.core.peers;
+
+import io.timecoin.node.consensus.ConsensusView;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.api.PeersSnapshot.PeerStatus;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.sync.SyncSettings;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Tracks which other voters are reachable right now (consensus.md, Presence). A voter is present while its connection
+ * answers pings, or while its notices keep arriving through relays. Relayed votes prove nothing, because peers resend
+ * the votes of masternodes that have since died.
+ */
+public final class PresenceTracker {
+    /** A voter that is not connected to all others repeats its notice this often, whatever the block interval. */
+    static final Duration NOTICE_INTERVAL = Duration.ofSeconds(5);
+
+    /** Copies of one notice arrive through several relays within this time. */
+    static final Duration DEDUP_WINDOW = Duration.ofSeconds(2);
+
+    /** How long after startup a node may wait to hear from a quorum before it joins consensus. */
+    private static final Duration STARTUP_PERIOD = SyncSettings.DEFAULT.askAtMost();
+
+    /** A voter is absent when this many consecutive notices are missing. */
+    private static final int MAX_MISSED_NOTICES = 3;
+
+    /** Release 1.0.0 repeats its notice only with each heartbeat. */
+    private static final Duration MAX_NOTICE_INTERVAL = Duration.ofMinutes(1);
+
+    /** When a voter's last notice arrived, and the time between its last two notices. */
+    private record Relayed(Instant at, Duration pace) {}
+
+    private final PublicKey own;
+    private final LocalChain chain;
+    private final PeerTable peers;
+    private final Step<NodeEffect> step;
+    private final NavigableMap<PublicKey, Relayed> relayed = new TreeMap<>();
+    private boolean armed;
+
+    public PresenceTracker(
+            PublicKey own, LocalChain chain, PeerTable peers, Step<NodeEffect> step) {
+        this.own = own;
+        this.chain = chain;
+        this.peers = peers;
+        this.step = step;
+    }
+
+    /** Records a valid notice from this voter. */
+    void noticeReceived(PublicKey member) {
+        Duration gap =
+                Optional.ofNullable(relayed.get(member))
+                        .map(last -> Duration.between(last.at(), step.now()))
+                        .orElse(NOTICE_INTERVAL);
+        if (gap.abs().compareTo(DEDUP_WINDOW) >= 0) {
+            long millis =
+                    Math.clamp(
+                            gap.toMillis(),
+                            NOTICE_INTERVAL.toMillis(),
+                            MAX_NOTICE_INTERVAL.toMillis());
+            relayed.put(member, new Relayed(step.now(), Duration.ofMillis(millis)));
+        }
+    }
+
+    /** Handles a disconnect: only later notices from the peer show that it is present. */
+    public void peerDisconnected(PeerInfo peer) {
+        peer.publicKey().ifPresent(relayed::remove);
+        armTimer();
+    }
+
+    /** Arms the timer that checks for missing connections, unless it is armed. */
+    public void armTimer() {
+        if (!armed) {
+            armed = true;
+            step.add(new NodeEffect.Arm(new NodeTimer.PresenceDue(), NOTICE_INTERVAL));
+        }
+    }
+
+    /** Handles the timer. Returns whether some voter can hear from this one only through relays. */
+    public boolean timerFired() {
+        armed = false;
+        relayed.keySet().removeIf(key -> !chain.members().contains(key));
+        boolean lacksOne =
+                chain.members().contains(own)
+                        && others().anyMatch(other -> connection(other).isEmpty());
+        if (lacksOne) {
+            armTimer();
+        }
+        return lacksOne && !peers.isDialling(step.now());
+    }
+
+    /** Counts the other voters whose connections answer pings. */
+    public long connected() {
+        return others().flatMap(other -> connection(other).stream())
+                .filter(PresenceTracker::answersPings)
+                .count();
+    }
+
+    /** Counts the other voters that are heard only through relays. */
+    public long relayed(Instant now) {
+        return others().filter(other -> connection(other).isEmpty() && isRelayed(other, now))
+                .count();
+    }
+
+    /**
+     * Whether the leader of a round, if it is silent, is down or may have just restarted. After a restart it lacks
+     * blocks, or the connections and votes that would bring it to a later round.
+     */
+    public boolean cannotPropose(ConsensusView view) {
+        return !isAtHead(view.leader(), step.now())
+                || (view.round() > 0 && !isSettled(view.leader()));
+    }
+
+    private boolean isSettled(PublicKey voter) {
+        return connection(voter)
+                .filter(peer -> step.now().isAfter(peer.connectedSince().plus(STARTUP_PERIOD)))
+                .isPresent();
+    }
+
+    /** Whether a voter is present and not known to be behind. A lag of one block may be just a vote in transit. */
+    public boolean isAtHead(PublicKey voter, Instant now) {
+        return voter.equals(own)
+                || connection(voter)
+                        .map(peer ->
+                                answersPings(peer) && peer.height().orElse(0) >= chain.height() - 1)
+                        .orElseGet(() -> isRelayed(voter, now));
+    }
+
+    private boolean isRelayed(PublicKey member, Instant now) {
+        Relayed last = relayed.get(member);
+        return last != null
+                && now.isBefore(last.at().plus(last.pace().multipliedBy(MAX_MISSED_NOTICES)));
+    }
+
+    private static boolean answersPings(PeerStatus peer) {
+        return peer.missedPongs() == 0;
+    }
+
+    private Optional<PeerStatus> connection(PublicKey member) {
+        return peers.connection(NodeId.of(member)).flatMap(peers::status);
+    }
+
+    private Stream<PublicKey> others() {
+        return chain.members().members().stream()
+                .map(Member::publicKey)
+                .filter(key -> !key.equals(own));
+    }
+}

@@ -1,0 +1,85 @@
+package io.timecoin.node.core.state;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockRules;
+import java.time.Duration;
+
+/**
+ * Limits the transaction bytes in the blocks that this node proposes. A block must be delivered and validated well
+ * within the block interval, even on slow machines. With an interval of 32 s or more the largest block fits, so the
+ * budget is constant. Otherwise it starts lower, grows when blocks commit quickly and shrinks when they are late.
+ */
+public final class BlockBudget {
+    /** The minimum budget, which any machine commits in time: about 900 payments. */
+    static final long MIN_BYTES = 256 * 1024;
+
+    /** The bytes that any machine handles per second of the interval: {@link #MIN_BYTES} at two seconds. */
+    private static final long BYTES_PER_SECOND = MIN_BYTES / 2;
+
+    /** A block committed within the interval divided by this leaves room for one twice as large. */
+    private static final int FAST_DIVISOR = 4;
+
+    /** A block that took longer than the interval divided by this was too large. */
+    private static final int SLOW_DIVISOR = 2;
+
+    /** Rounds that fail within the interval divided by this do not shrink blocks: their leaders may be restarting. */
+    private static final int LATE_DIVISOR = 10;
+
+    private final Duration interval;
+    private final long floor;
+    private long bytes;
+
+    /** Creates the budget for a chain with this block interval. */
+    public BlockBudget(Duration interval) {
+        this.interval = interval;
+        this.floor =
+                Math.clamp(
+                        BYTES_PER_SECOND * interval.toSeconds(),
+                        MIN_BYTES,
+                        BlockRules.MAX_BLOCK_BYTES);
+        this.bytes = floor;
+    }
+
+    /** Returns the budget for the next block. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /**
+     * Returns the budget for a round. Once the height is late, each failed round halves it, so that a block eventually
+     * gets through any link.
+     *
+     * @param sinceSlot the time since the height's slot opened
+     */
+    public long bytes(int round, Duration sinceSlot) {
+        return isLate(sinceSlot)
+                ? Math.max(MIN_BYTES, bytes >> Math.min(round, Long.SIZE - 1))
+                : bytes;
+    }
+
+    /**
+     * Adjusts the budget after a block is committed.
+     *
+     * @param blockBytes the size of its transactions, without the coinbase
+     * @param took the time from its slot to the commit
+     */
+    public void decided(long blockBytes, int round, Duration took) {
+        if ((round > 0 && isLate(took)) || took.compareTo(interval.dividedBy(SLOW_DIVISOR)) > 0) {
+            bytes = Math.max(floor, bytes / 2);
+        } else if (2 * blockBytes > bytes) {
+            boolean quick = took.compareTo(interval.dividedBy(FAST_DIVISOR)) <= 0;
+            // Grow after slower blocks too: under load no block is quick, however small.
+            bytes = Math.min(BlockRules.MAX_BLOCK_BYTES, bytes + (quick ? bytes : MIN_BYTES / 2));
+        }
+    }
+
+    private boolean isLate(Duration sinceSlot) {
+        return sinceSlot.compareTo(interval.dividedBy(LATE_DIVISOR)) > 0;
+    }
+
+    /** Returns the binary size of a block's transactions, without the coinbase. */
+    public static long bytes(Block block) {
+        return block.transactions().stream().skip(1).mapToLong(Bincode::size).sum();
+    }
+}

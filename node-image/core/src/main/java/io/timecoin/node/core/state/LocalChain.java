@@ -1,0 +1,369 @@
+package io.timecoin.node.core.state;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.HeightContext;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockBuilder;
+import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.BlockTerms;
+import io.timecoin.node.chain.BlockVerdict;
+import io.timecoin.node.chain.BlockVerdict.Invalid;
+import io.timecoin.node.chain.BlockVerdict.Valid;
+import io.timecoin.node.chain.BlockVerdict.Violation;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.RecoveryMark;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.chain.TransactionEffects;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.UtxoAccumulator;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.chain.UtxoOverlay;
+import io.timecoin.node.chain.UtxoSource;
+import io.timecoin.node.consensus.Validity;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.finality.BlockContent;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.recovery.RecoveryChain;
+import io.timecoin.node.recovery.RecoveryTracker;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.sync.BlockSource;
+import io.timecoin.node.sync.Checkpoint;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** This node's view of the chain. It holds the head and the voter set, and builds, validates and commits blocks. */
+public final class LocalChain implements BlockSource, RecoveryChain {
+    /** Blocks kept in memory: the head and the one that its votes build on. A full block takes about 12 MB. */
+    private static final int CACHED_BLOCKS = 2;
+
+    private final Genesis genesis;
+    private final Optional<Checkpoint> trusted;
+    private final Hash chainId;
+    private final TransactionRules transactionRules;
+    private final Step<NodeEffect> step;
+    private final BlockSource stored;
+    private final RecoveryTracker recovery;
+
+    /** The stored UTXO set plus the changes of the current step, which are written when the step ends. */
+    private final UtxoOverlay unspent;
+
+    /** The highest blocks, newest first. They are served from here until the store has written them. */
+    private final Deque<CertifiedBlock> recent = new ArrayDeque<>();
+
+    /** The certificates of the highest blocks, newest first. */
+    private final Deque<CommitCertificate> certificates = new ArrayDeque<>();
+
+    private final List<Block> committed = new ArrayList<>();
+    private ChainState head;
+    private Membership membership;
+
+    /** The voters that decided the head. After startup they are assumed to be those of the next height. */
+    private MemberSet decidedBy;
+
+    /** The last validation result, cached because consensus validates a block first and commits it later. */
+    private Optional<Checked> checked = Optional.empty();
+
+    private record Checked(Hash parent, Block block, BlockVerdict verdict) {}
+
+    public LocalChain(
+            NodeSettings settings,
+            SignatureVerifier signatures,
+            StoredChain found,
+            Step<NodeEffect> step) {
+        this.genesis = settings.genesis();
+        this.trusted = settings.sync().trusted();
+        this.chainId = genesis.hash();
+        this.transactionRules =
+                new TransactionRules(genesis.type(), chainId, genesis.admission(), signatures);
+        this.step = step;
+        this.stored = found.blocks();
+        this.unspent = new UtxoOverlay(found.unspent());
+        this.head = found.head();
+        this.membership = found.membership();
+        this.decidedBy = membership.set();
+        this.recovery =
+                new RecoveryTracker(
+                        genesis,
+                        settings.local().signer(),
+                        signatures,
+                        this,
+                        found.recovery(),
+                        state -> step.add(new Write.SaveRecovery(state)));
+        recovery.configure(settings.sync().recoveries());
+        long lowest = Math.max(0, head.height() - NodeStatus.Chain.RECENT + 1);
+        for (long height = lowest; height <= head.height(); height++) {
+            stored.block(height).ifPresent(this::cache);
+        }
+    }
+
+    /** Starts a new step. The changes of the previous step have been written. */
+    public void beginStep() {
+        unspent.clear();
+    }
+
+    /** Returns the voters of the next height. */
+    public MemberSet members() {
+        return membership.set();
+    }
+
+    /** Returns the masternodes of the next height, the earlier voter sets, and the pending joins and departures. */
+    @Override
+    public Membership membership() {
+        return membership;
+    }
+
+    /** Whether the key votes at the next height, or voted on the head, for which its votes may still arrive. */
+    public boolean isVoter(PublicKey key) {
+        return membership.set().contains(key) || decidedBy.contains(key);
+    }
+
+    /** Whether the voter set can change, so that the voters of distant heights are unknown. */
+    public boolean mayChangeMembers() {
+        return genesis.admission() != AdmissionRule.CLOSED || membership.number() > 0;
+    }
+
+    /** Returns the tracker of this chain's recoveries and of this node's role in them. */
+    public RecoveryTracker recovery() {
+        return recovery;
+    }
+
+    public Hash chainId() {
+        return chainId;
+    }
+
+    public TransactionRules transactionRules() {
+        return transactionRules;
+    }
+
+    /** Returns the rule set number of the head, which a later release may have committed. */
+    public int rulesNumber() {
+        return head.height() == 0
+                ? RuleSet.FIRST.number()
+                : recent.getFirst().block().header().version();
+    }
+
+    /** Returns the rule set of the head, or the newest supported one if this release does not know it. */
+    public RuleSet rules() {
+        return RuleSet.of(rulesNumber()).orElse(RuleSet.NEWEST);
+    }
+
+    /** Returns the UTXO set after the head. */
+    public UtxoSource unspent() {
+        return unspent;
+    }
+
+    public ChainState head() {
+        return head;
+    }
+
+    @Override
+    public long height() {
+        return head.height();
+    }
+
+    /** Returns the head's certificate, including signatures that arrived after the commit; empty at height 0. */
+    public Optional<CommitCertificate> newestCertificate() {
+        return Optional.ofNullable(recent.peekFirst())
+                .filter(block -> block.height() > 0)
+                .map(CertifiedBlock::certificate);
+    }
+
+    public List<CommitCertificate> recentCertificates() {
+        return List.copyOf(certificates);
+    }
+
+    /** Returns the hash of a block, unless it is pruned or above the head. */
+    public Optional<Hash> hash(long height) {
+        return certificates.stream()
+                .filter(certificate -> certificate.height() == height)
+                .findFirst()
+                .map(CommitCertificate::block)
+                .or(() -> block(height).map(found -> found.block().hash()));
+    }
+
+    /** Returns the parent hash of the block at this height, or the zero hash if that block is not stored. */
+    public Hash parentHash(long height) {
+        return block(height).map(block -> block.block().header().previousHash()).orElse(Hash.ZERO);
+    }
+
+    /** Returns the consensus context of the next height. */
+    public HeightContext next() {
+        return context(head.height() + 1);
+    }
+
+    /** Returns the consensus context of a height. Beyond the next height, the parent hash and leaders are unknown. */
+    public HeightContext context(long height) {
+        Hash previous =
+                height == head.height() + 1
+                        ? head.hash()
+                        : block(height - 1).map(below -> below.block().hash()).orElse(Hash.ZERO);
+        MemberSet members = height == head.height() ? decidedBy : membership.set();
+        return new HeightContext(chainId, height, previous, members);
+    }
+
+    public Block buildNext(BlockTerms terms, BlockContent content) {
+        return BlockBuilder.next(
+                genesis, head, membership, terms, content.transactions(), content.fees());
+    }
+
+    /**
+     * Validates a proposed block on top of the head.
+     *
+     * @param known whether the form, owners and signatures of the transaction with this txid were already checked
+     */
+    public Validity verdict(Block block, Predicate<Hash> known) {
+        return switch (check(block, known)) {
+            case Valid(ChainState after, _) -> new Validity.Valid(after.utxo().digest());
+            case Invalid(Violation code, String sentence) ->
+                    new Validity.Invalid(code + ": " + sentence);
+        };
+    }
+
+    /**
+     * Makes a block the new head. The caller has verified its certificate.
+     *
+     * @return why the block cannot follow the head, or empty if it was committed
+     */
+    public Optional<String> commit(CertifiedBlock certified, Predicate<Hash> known) {
+        if (!isTrusted(certified.block())) {
+            return Optional.of("it is not the trusted block of its height");
+        }
+        return switch (check(certified, known)) {
+            case Invalid(Violation code, String sentence) -> Optional.of(code + ": " + sentence);
+            case Valid(ChainState after, var changes) -> {
+                Hash utxo = after.utxo().digest();
+                if (!utxo.equals(certified.certificate().utxo())) {
+                    yield Optional.of(
+                            "its certificate names the UTXO set "
+                                    + certified.certificate().utxo()
+                                    + ", and this node has "
+                                    + utxo);
+                }
+                Membership next =
+                        membership.after(certified.block(), genesis.type(), genesis.admission());
+                Optional<Membership> changed =
+                        Optional.of(next).filter(other -> !other.equals(membership));
+                head = after;
+                decidedBy = membership.set();
+                membership = next;
+                unspent.apply(changes);
+                committed.add(certified.block());
+                checked = Optional.empty();
+                cache(certified);
+                step.add(new Write.Commit(certified, after, changes, changed));
+                recovery.committed(certified.certificate());
+                yield Optional.empty();
+            }
+        };
+    }
+
+    /**
+     * Whether a certified block is sound and extends the head, so that a failure to commit it implies a bad UTXO set.
+     */
+    public boolean isSoundSuccessor(Block block) {
+        return isTrusted(block)
+                && block.header().previousHash().equals(head.hash())
+                && BlockRules.faultOfBody(block).isEmpty();
+    }
+
+    private boolean isTrusted(Block block) {
+        return trusted.filter(known -> !known.admits(block.height(), block.hash())).isEmpty();
+    }
+
+    /** Returns the blocks committed since the last call, lowest first. */
+    public List<Block> takeCommitted() {
+        List<Block> taken = List.copyOf(committed);
+        committed.clear();
+        return taken;
+    }
+
+    /** Replaces the head's certificate with one that has more signatures. */
+    public void extendCertificate(CommitCertificate certificate) {
+        certificates.removeFirst();
+        cache(new CertifiedBlock(recent.removeFirst().block(), certificate));
+        step.add(new Write.ReplaceCertificate(certificate));
+    }
+
+    @Override
+    public Optional<CertifiedBlock> block(long height) {
+        if (height < 0 || height > head.height()) {
+            return Optional.empty();
+        }
+        return recent.stream()
+                .filter(certified -> certified.height() == height)
+                .findFirst()
+                .or(() -> stored.block(height));
+    }
+
+    @Override
+    public long lowest() {
+        return stored.lowest();
+    }
+
+    @Override
+    public Optional<List<Hash>> digestsAfter(List<Block> blocks) {
+        UtxoOverlay outputs = new UtxoOverlay(unspent);
+        UtxoAccumulator sum = head.utxo();
+        List<Hash> digests = new ArrayList<>();
+        for (Block block : blocks) {
+            Optional<List<UtxoChange>> changes = TransactionEffects.of(block, outputs);
+            if (changes.isEmpty()) {
+                return Optional.empty();
+            }
+            outputs.apply(changes.get());
+            sum = sum.apply(changes.get());
+            digests.add(sum.digest());
+        }
+        return Optional.of(digests);
+    }
+
+    /** A recovery block is exempt from the block rules: the accepted recovery record vouches for its hash. */
+    private BlockVerdict check(CertifiedBlock certified, Predicate<Hash> known) {
+        Block block = certified.block();
+        if (certified.certificate().round() != RecoveryId.ROUND
+                || RecoveryMark.of(block).isEmpty()
+                || !isSoundSuccessor(block)) {
+            return check(block, known);
+        }
+        List<UtxoChange> changes = TransactionEffects.of(block, unspent).orElseThrow();
+        return new Valid(head.after(block, changes), changes);
+    }
+
+    private BlockVerdict check(Block block, Predicate<Hash> known) {
+        Hash parent = head.hash();
+        return checked.filter(last -> last.parent().equals(parent) && last.block().equals(block))
+                .map(Checked::verdict)
+                .orElseGet(() -> {
+                    BlockVerdict verdict =
+                            new BlockRules(genesis, transactionRules.under(rules()))
+                                    .check(head, membership, block, unspent, known);
+                    checked = Optional.of(new Checked(parent, block, verdict));
+                    return verdict;
+                });
+    }
+
+    private void cache(CertifiedBlock certified) {
+        recent.addFirst(certified);
+        if (recent.size() > CACHED_BLOCKS) {
+            recent.removeLast();
+        }
+        certificates.addFirst(certified.certificate());
+        if (certificates.size() > NodeStatus.Chain.RECENT) {
+            certificates.removeLast();
+        }
+    }
+}

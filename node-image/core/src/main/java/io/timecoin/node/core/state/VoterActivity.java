@@ -1,0 +1,108 @@
+package io.timecoin.node.core.state;
+
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.approval.ApprovalProbe;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.status.NodeStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Records when each voter was last seen to vote, approve or send a heartbeat. This is a local view: block validity
+ * never depends on it (membership.md).
+ */
+public final class VoterActivity {
+    /** A voter that is silent for longer is not active (api.md, Status). */
+    private static final Duration ACTIVE_FOR = Duration.ofMinutes(3);
+
+    private final SortedMap<PublicKey, Long> signedHeights = new TreeMap<>();
+    private final SortedMap<PublicKey, Instant> votes = new TreeMap<>();
+    private final SortedMap<PublicKey, Instant> signsOfLife = new TreeMap<>();
+    private final SortedMap<PublicKey, Instant> approvals = new TreeMap<>();
+    private final SortedMap<PublicKey, Instant> probes = new TreeMap<>();
+    private final SortedMap<PublicKey, Long> approvedSets = new TreeMap<>();
+
+    /** Records that a voter joined after the block at this height, so that earlier blocks do not count as missed. */
+    public void joined(PublicKey member, long height) {
+        signedHeight(member, height);
+    }
+
+    /** Records a valid vote. */
+    public void signed(PublicKey member, Instant now) {
+        votes.put(member, now);
+        signsOfLife.put(member, now);
+    }
+
+    /** Records a new heartbeat. */
+    public void heartbeat(PublicKey member, Instant now) {
+        signsOfLife.put(member, now);
+    }
+
+    /** Records a voter's precommit for a block at this height, received directly or in a certificate. */
+    public void signedHeight(PublicKey member, long height) {
+        signedHeights.merge(member, height, Math::max);
+    }
+
+    /** Records an approval batch, which covers payments, the probe, or both. */
+    public void approved(ApprovalBatch batch, Instant now) {
+        approvedSets.merge(batch.voter(), batch.set(), Math::max);
+        boolean hasProbe = batch.txids().contains(ApprovalProbe.TXID);
+        if (hasProbe) {
+            probes.put(batch.voter(), now);
+        }
+        if (!hasProbe || batch.txids().size() > 1) {
+            approvals.put(batch.voter(), now);
+        }
+    }
+
+    /** Records the certificate's height for each of its signers. */
+    public void signedHeight(CommitCertificate certificate) {
+        certificate
+                .signatures()
+                .forEach(signed -> signedHeight(signed.voter(), certificate.height()));
+    }
+
+    /** Returns the highest height that the voter was seen to sign, or 0. */
+    public long lastSignedHeight(PublicKey member) {
+        return signedHeights.getOrDefault(member, 0L);
+    }
+
+    /** Returns the newest voter set in which the voter was seen to approve, or 0, which needs no lock handover. */
+    public long lastApprovedSet(PublicKey member) {
+        return approvedSets.getOrDefault(member, 0L);
+    }
+
+    /** Returns when the voter's last vote arrived. */
+    public Optional<Instant> lastSeen(PublicKey member) {
+        return last(votes, member);
+    }
+
+    /** Whether a vote or heartbeat from the voter arrived in the last three minutes. */
+    public boolean isActive(Member member, Instant now) {
+        return last(signsOfLife, member.publicKey())
+                .filter(last -> !last.isBefore(now.minus(ACTIVE_FOR)))
+                .isPresent();
+    }
+
+    /** Returns the voter's entry in the node's status. */
+    public NodeStatus.MemberActivity status(Member member, boolean active) {
+        PublicKey key = member.publicKey();
+        return new NodeStatus.MemberActivity(
+                member.nodeId().toHex(),
+                member.name(),
+                active,
+                lastSignedHeight(key),
+                last(signsOfLife, key),
+                last(approvals, key),
+                last(probes, key));
+    }
+
+    private static Optional<Instant> last(SortedMap<PublicKey, Instant> times, PublicKey member) {
+        return Optional.ofNullable(times.get(member));
+    }
+}

@@ -1,0 +1,99 @@
+package io.timecoin.node.core.sync;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.Verification;
+import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.core.consensus.ConsensusRouter;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.peers.PeerTable;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.status.NodeStatus.Readiness;
+import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Tracks the connected voters that have proved a chain which conflicts with this node's, as happens after a rewind.
+ *
+ * <p>The certificates of a dropped branch stay valid, and any peer can replay them. A proof therefore counts only for
+ * the voter whose authenticated connection delivered it, and only while that connection lasts.
+ */
+public final class ConflictingVoters {
+    private final LocalChain chain;
+    private final PeerTable peers;
+    private final ConsensusRouter consensus;
+    private final Map<ConnectionId, PublicKey> voters = new TreeMap<>();
+
+    public ConflictingVoters(LocalChain chain, PeerTable peers, ConsensusRouter consensus) {
+        this.chain = chain;
+        this.peers = peers;
+        this.consensus = consensus;
+    }
+
+    /** Compares a peer's certificate with this node's block of the same height. */
+    public void check(ConnectionId from, BlockCommit commit) {
+        if (commit.height() <= chain.height()
+                && ConsensusWire.parse(commit)
+                        instanceof Verification.Ok<CommitCertificate>(var certificate)) {
+            voterOf(from)
+                    .filter(_ -> differs(certificate.height(), certificate.block()))
+                    .ifPresent(voter -> addIfProved(from, voter, certificate));
+        }
+    }
+
+    /** Compares the parent of a peer's block with this node's head. */
+    void check(ConnectionId from, CertifiedBlock block) {
+        if (block.height() == chain.height() + 1
+                && !block.block().header().previousHash().equals(chain.head().hash())
+                && block.certificate().block().equals(block.block().hash())) {
+            voterOf(from).ifPresent(voter -> addIfProved(from, voter, block.certificate()));
+        }
+    }
+
+    public boolean contains(ConnectionId connection) {
+        return voters.containsKey(connection);
+    }
+
+    void removeConnection(ConnectionId connection) {
+        voters.remove(connection);
+    }
+
+    /** Returns why this node is not ready if over a third of the voters, and so an honest one, follow another chain. */
+    Optional<String> reason() {
+        if (voters.size() < 2) {
+            return Optional.empty();
+        }
+        int all = chain.members().size();
+        long conflicting =
+                voters.values().stream().distinct().filter(chain.members()::contains).count();
+        return conflicting > Math.max(1, all / 3)
+                ? Optional.of(
+                        "is on a dropped branch, as after a rewind: %s that of %d of its %d voters; run time-node resync"
+                                .formatted(Readiness.CONFLICT, conflicting, all))
+                : Optional.empty();
+    }
+
+    private Optional<PublicKey> voterOf(ConnectionId connection) {
+        return peers.peer(connection)
+                .filter(_ -> !contains(connection))
+                .flatMap(PeerInfo::publicKey)
+                .filter(chain::isVoter);
+    }
+
+    private boolean differs(long height, Hash block) {
+        return chain.hash(height).filter(own -> !own.equals(block)).isPresent();
+    }
+
+    private void addIfProved(ConnectionId from, PublicKey voter, CommitCertificate certificate) {
+        // A node that awaits a recovery fetches the conflicting block, and halts on it.
+        if (chain.recovery().awaited().isEmpty()
+                && consensus.faultOfWitnesses(certificate).isEmpty()) {
+            voters.put(from, voter);
+        }
+    }
+}

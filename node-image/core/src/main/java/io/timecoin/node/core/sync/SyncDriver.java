@@ -1,0 +1,352 @@
+package io.timecoin.node.core.sync;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.certificate.commit.Verification;
+import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.consensus.ConsensusWire;
+import io.timecoin.node.core.consensus.ConsensusDriver;
+import io.timecoin.node.core.consensus.ConsensusRouter;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.finality.FinalityDriver;
+import io.timecoin.node.core.state.LocalChain;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.core.state.VoterActivity;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.peers.api.CloseReason;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.sync.Backfill;
+import io.timecoin.node.sync.BlockSync;
+import io.timecoin.node.sync.SyncEffect;
+import io.timecoin.node.sync.SyncSettings;
+import io.timecoin.node.sync.SyncTimer;
+import io.timecoin.node.wire.ConsensusMessage;
+import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
+import io.timecoin.node.wire.ExtensionMessage.GetCertifiedBlocks;
+import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Runs block sync: fetches missing blocks, verifies their certificates and commits them. */
+public final class SyncDriver {
+    private static final String WRONG_BLOCK = "its certificate is of another block";
+
+    private final LocalChain chain;
+    private final FinalityDriver finality;
+    private final ConsensusDriver driver;
+    private final ConsensusRouter consensus;
+    private final ConflictingVoters conflicting;
+    private final VoterActivity activity;
+    private final Step<NodeEffect> step;
+    private final PublicKey own;
+    private final boolean mirror;
+    private final BlockSync sync;
+    private final SyncProgress progress = new SyncProgress();
+
+    public SyncDriver(
+            NodeSettings settings,
+            StoredChain found,
+            LocalChain chain,
+            FinalityDriver finality,
+            ConsensusDriver driver,
+            ConsensusRouter consensus,
+            ConflictingVoters conflicting,
+            VoterActivity activity,
+            Step<NodeEffect> step) {
+        this.chain = chain;
+        this.finality = finality;
+        this.driver = driver;
+        this.consensus = consensus;
+        this.conflicting = conflicting;
+        this.activity = activity;
+        this.step = step;
+        own = settings.local().signer().publicKey();
+        mirror = settings.sync().mirror();
+        sync =
+                new BlockSync(
+                        settings.sync(),
+                        chain.height(),
+                        chain.members().quorum(),
+                        chain.members().contains(own),
+                        this::append,
+                        new Backfill(
+                                settings.sync(),
+                                found.lowest(),
+                                chain.parentHash(found.lowest()),
+                                this::faultOfBackfilled));
+    }
+
+    public void start() {
+        perform(sync.start());
+    }
+
+    public void timedOut(SyncTimer timer) {
+        perform(sync.timerFired(timer));
+    }
+
+    public void peerReady(ConnectionId peer, NodeId node, boolean isMember) {
+        perform(sync.peerReady(peer, node, isMember));
+    }
+
+    public void peerGone(ConnectionId peer) {
+        conflicting.removeConnection(peer);
+        perform(sync.peerGone(peer));
+    }
+
+    /** Excludes a peer that follows another chain: its proved height is dropped, and it gets no more requests. */
+    public void disregard(ConnectionId peer) {
+        perform(sync.peerGone(peer));
+    }
+
+    /** See {@link SyncSettings#mirror}. */
+    public boolean isMirror() {
+        return mirror;
+    }
+
+    /** Returns why this node's chain conflicts with that of its voters, if they have proved that it does. */
+    public Optional<String> conflict() {
+        return conflicting.reason();
+    }
+
+    public void membersChanged(MemberSet members, Set<NodeId> nodes) {
+        sync.membersChanged(members.quorum(), members.contains(own), nodes);
+    }
+
+    /** Requests the chain status of every peer. */
+    public void askAll() {
+        perform(sync.requestAllStatuses());
+    }
+
+    /** Updates sync with the current height and reports progress. */
+    public void recheck() {
+        perform(sync.committed(chain.height()));
+        reportProgress();
+    }
+
+    /** Whether there is nothing to fetch or to wait for before the next height is decided. */
+    public boolean isIdle() {
+        return !sync.isQueryingHeights() && !sync.isBehind();
+    }
+
+    public boolean hasHeardQuorum() {
+        return sync.hasQuorumResponded();
+    }
+
+    public boolean hasCaughtUp() {
+        return sync.hasCaughtUp();
+    }
+
+    /** Whether the node has no history of its own, and too few peers have reported their heights. */
+    public boolean awaitsFirstAnswers() {
+        return driver.abstention().needsQuorum()
+                ? !sync.hasQuorumResponded()
+                : chain.height() == 0 && !chain.isVoter(own) && !sync.hasAnyPeerResponded();
+    }
+
+    public boolean isAsking() {
+        return sync.isQueryingHeights();
+    }
+
+    /** Returns the sync target: a height that a peer has proved or that is configured, or else the node's own. */
+    public long target() {
+        return sync.target();
+    }
+
+    public NodeStatus.Sync status(Instant now) {
+        return progress.status(
+                sync.isQueryingHeights(),
+                chain.height(),
+                sync.target(),
+                sync.backfillRemaining(),
+                now);
+    }
+
+    /**
+     * Returns why a peer's claimed height is not accepted. A height above this node's head needs a valid certificate.
+     */
+    public Optional<String> faultOfHeight(
+            long height, Optional<ConsensusMessage.BlockCommit> certificate) {
+        if (height <= chain.height()) {
+            return Optional.empty();
+        }
+        if (certificate.isEmpty() || certificate.get().height() != height) {
+            return Optional.of("the height " + height + " comes without its certificate");
+        }
+        return switch (ConsensusWire.parse(certificate.get())) {
+            case Verification.Ok<CommitCertificate>(CommitCertificate parsed) ->
+                    consensus.faultOfProof(parsed);
+            case Verification.Refused<CommitCertificate>(_, String sentence) ->
+                    Optional.of(sentence);
+        };
+    }
+
+    /** Records that the peer has pruned the blocks below this height, except genesis. */
+    public void lowestReported(ConnectionId peer, long lowest) {
+        sync.prunedBelow(peer, lowest);
+    }
+
+    /** Returns the lowest block above the head that a peer still has, if all peers have pruned the next one. */
+    public OptionalLong lowestAvailable() {
+        return sync.lowestHeightIfPruned();
+    }
+
+    /** Records that the peer has proved this height. */
+    public void proved(ConnectionId peer, long height) {
+        perform(sync.proved(peer, height));
+    }
+
+    /** Records a height that could not be verified. If it is far ahead, its voters may just be unknown to this node. */
+    public void claimed(ConnectionId peer, long height) {
+        if (chain.mayChangeMembers() && height > chain.height() + 1) {
+            perform(sync.claimed(peer, height));
+        }
+    }
+
+    public void received(ConnectionId from, List<CertifiedBlockData> data) {
+        List<CertifiedBlock> blocks =
+                data.stream().flatMap(block -> certified(block).stream()).toList();
+        if (sync.hasRequestInFlight(from)) {
+            blocks.forEach(block -> conflicting.check(from, block));
+            if (conflicting.contains(from)) {
+                disregard(from);
+                return;
+            }
+            blocks.forEach(block -> consensus.expect(block.certificate()));
+        }
+        // Do not blame the peer: it may follow a recovery that this node's owner has yet to accept.
+        List<CertifiedBlock> usable =
+                blocks.stream().takeWhile(block -> !isUnaccepted(block)).toList();
+        if (usable.size() < blocks.size()) {
+            step.add(
+                    new NodeReport.MessageRefused(
+                            from, faultOfCertificate(blocks.get(usable.size())).orElseThrow()));
+        }
+        if (!usable.isEmpty() || blocks.isEmpty()) {
+            perform(sync.received(from, usable));
+        }
+    }
+
+    private boolean isUnaccepted(CertifiedBlock block) {
+        return block.height() > chain.height()
+                && block.certificate().round() == RecoveryId.ROUND
+                && !chain.recovery().certifies(block.certificate());
+    }
+
+    private static Optional<CertifiedBlock> certified(CertifiedBlockData data) {
+        return switch (ConsensusWire.parse(data.certificate())) {
+            case Verification.Ok<CommitCertificate>(CommitCertificate parsed) ->
+                    Optional.of(new CertifiedBlock(data.block(), parsed));
+            case Verification.Refused<CommitCertificate> _ -> Optional.empty();
+        };
+    }
+
+    private void reportProgress() {
+        boolean behind = sync.isBehind();
+        if (behind && !progress.isFetching()) {
+            progress.begin(step.now(), chain.height());
+            step.add(new NodeReport.SyncStarted(chain.height(), sync.target()));
+        } else if (!behind && progress.isFetching()) {
+            progress.end();
+            step.add(new NodeReport.SyncFinished(chain.height()));
+        }
+    }
+
+    /** Verifies a fetched block's certificate, then validates and commits the block. Returns the error, if any. */
+    public Optional<String> append(CertifiedBlock block) {
+        Optional<String> refusal =
+                faultOfCertificate(block)
+                        .or(() -> faultOfRecovery(block))
+                        .or(() -> chain.commit(block, finality.state()::isChecked));
+        if (refusal.isPresent()) {
+            handleLocalFault(block, refusal.get());
+        } else {
+            driver.abandonIfCommitted();
+            driver.abstention().checkRecordAgainst(block.certificate());
+            activity.signedHeight(block.certificate());
+            step.add(new NodeReport.BlockSynced(block.height(), block.block().hash()));
+        }
+        return refusal;
+    }
+
+    /**
+     * If a sound, certified block is rejected, this node's UTXO set or release is at fault, and not the peer that sent
+     * the block.
+     */
+    private void handleLocalFault(CertifiedBlock block, String refusal) {
+        if (faultOfCertificate(block).or(() -> faultOfRecovery(block)).isPresent()) {
+            return;
+        }
+        if (!block.block().header().previousHash().equals(chain.head().hash())) {
+            chain.recovery().awaited().ifPresent(driver::conflictsWith);
+        }
+        driver.requireRules(block.block().header().version());
+        if (chain.isSoundSuccessor(block.block())) {
+            driver.commitFailed(block.block(), refusal);
+        }
+    }
+
+    private Optional<String> faultOfRecovery(CertifiedBlock block) {
+        return chain.recovery()
+                .contradictedBy(block.certificate())
+                .map(id -> "it contradicts recovery " + id);
+    }
+
+    private Optional<String> faultOfCertificate(CertifiedBlock block) {
+        return isOfBlock(block) ? consensus.faultOf(block.certificate()) : Optional.of(WRONG_BLOCK);
+    }
+
+    private static boolean isOfBlock(CertifiedBlock block) {
+        return block.certificate().block().equals(block.block().hash())
+                && block.certificate().height() == block.height();
+    }
+
+    /** Returns why a backfilled block is invalid. Its header is already known to be correct. */
+    private Optional<String> faultOfBackfilled(CertifiedBlock block) {
+        CommitCertificate certificate = block.certificate();
+        Optional<String> fault =
+                isOfBlock(block)
+                        ? consensus.faultOfBackfilled(certificate)
+                        : Optional.of(WRONG_BLOCK);
+        return fault.or(() -> BlockRules.faultOfBody(block.block()));
+    }
+
+    private void perform(List<SyncEffect> effects) {
+        for (SyncEffect effect : effects) {
+            perform(effect);
+        }
+    }
+
+    private void perform(SyncEffect effect) {
+        switch (effect) {
+            case SyncEffect.RequestStatus(ConnectionId peer) ->
+                    step.add(new NodeAction.Send(peer, new GetChainStatus()));
+            case SyncEffect.RequestBlocks(ConnectionId peer, long start, long end) ->
+                    step.add(new NodeAction.Send(peer, new GetCertifiedBlocks(start, end)));
+            case SyncEffect.StoreBackfilled(CertifiedBlock block) -> {
+                step.add(new Write.SaveBackfilled(block));
+                step.add(new NodeReport.BlockBackfilled(block.height()));
+            }
+            case SyncEffect.Arm(var timer, Duration delay) ->
+                    step.add(new NodeEffect.Arm(new NodeTimer.Sync(timer), delay));
+            case SyncEffect.Disconnect(ConnectionId peer, String reason) -> {
+                if (!driver.isHalted()) {
+                    step.add(new NodeAction.Close(peer, CloseReason.BAD_BLOCKS, reason));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.timecoin.node.finality;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.FinalityChain;
+import io.timecoin.node.finality.api.FinalityStore;
+import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.finality.mempool.Certificates;
+import io.timecoin.node.finality.mempool.Mempool;
+import io.timecoin.node.finality.mempool.PendingTransaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Live, read-only view of the mempool. Only the thread that owns {@link Finality} may use it. */
+public final class MempoolView {
+    /** A leader includes only certificates at least this old, by which time the other voters have them too. */
+    private static final Duration INCLUDE_AFTER = Duration.ofSeconds(1);
+
+    /**
+     * A transaction that this node can serve to peers.
+     *
+     * @param certificate its latest known certificate
+     */
+    public record Known(Transaction transaction, Optional<FinalityCertificate> certificate) {}
+
+    private final FinalityChain chain;
+    private final Mempool pool;
+    private final FinalityStore stored;
+    private final Certificates certificates;
+
+    public MempoolView(
+            FinalityChain chain, Mempool pool, FinalityStore stored, Certificates certificates) {
+        this.chain = chain;
+        this.pool = pool;
+        this.stored = stored;
+        this.certificates = certificates;
+    }
+
+    /**
+     * Selects the transactions for the next block: those certified at least a second ago, oldest first, so that parents
+     * precede children.
+     *
+     * @param budget total serialized size in bytes. The oldest transaction is included whatever its size, or it would
+     *     block all others forever
+     * @param longChains whether all masternodes accept more than {@link Mempool#MAX_ANCESTORS} ancestors; if not,
+     *     transactions with more wait for a later block
+     */
+    public BlockContent selectForBlock(Instant time, long budget, boolean longChains) {
+        List<Transaction> transactions = new ArrayList<>();
+        long bytes = 0;
+        long fees = 0;
+        for (PendingTransaction next : pool.certified()) {
+            if (!longChains && pool.isChainTooLong(next.transaction().spends())) {
+                continue;
+            }
+            bytes += next.bytes();
+            if ((bytes > budget && !transactions.isEmpty()) || !isKnownToOthers(next, time)) {
+                break;
+            }
+            transactions.add(next.transaction());
+            fees = Math.addExact(fees, next.fee());
+        }
+        return new BlockContent(transactions, fees);
+    }
+
+    private static boolean isKnownToOthers(PendingTransaction certified, Instant time) {
+        return certified
+                .state()
+                .proof()
+                .filter(proof -> !proof.since().plus(INCLUDE_AFTER).isAfter(time))
+                .isPresent();
+    }
+
+    /** Returns the block's transactions for which this node has no certificate; it needs them all to vote. */
+    public List<Hash> uncertified(Block block) {
+        return block.transactions().stream()
+                .skip(1)
+                .map(Transaction::txid)
+                .filter(txid -> pool.find(txid).filter(PendingTransaction::isCertified).isEmpty())
+                .toList();
+    }
+
+    /** Returns the status of a mempool transaction. */
+    public Optional<PendingView> pending(Hash txid) {
+        return pool.find(txid).map(this::view);
+    }
+
+    /** Returns all mempool transactions in arrival order. */
+    public List<PendingView> pending() {
+        return pool.all().stream().map(this::view).toList();
+    }
+
+    /** Returns the stored certificate of a transaction, which may already be in a block. */
+    public Optional<FinalityCertificate> certificate(Hash txid) {
+        return certificates.find(txid);
+    }
+
+    /** Returns a transaction from the mempool or, if it was locked and then dropped, from the store. */
+    public Optional<Known> known(Hash txid) {
+        return pool.find(txid)
+                .map(PendingTransaction::transaction)
+                .or(() -> stored.transaction(txid))
+                .map(transaction -> new Known(transaction, certificate(txid)));
+    }
+
+    private PendingView view(PendingTransaction pending) {
+        return new PendingView(
+                pending.txid(),
+                pending.transaction(),
+                pending.bytes(),
+                pending.fee(),
+                pending.arrivedAt(),
+                pending.votes(),
+                chain.members().size(),
+                pending.isFinal());
+    }
+}

@@ -1,0 +1,244 @@
+package io.timecoin.node.finality.mempool;
+
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.api.MempoolSize;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Holds the transactions that are not in a block yet. Of two that spend the same output, only the first seen is kept.
+ * Transaction count, total bytes and each owner's share are bounded.
+ */
+public final class Mempool {
+    /** Maximum number of transactions, certified or not: half a minute at 1,500 per second. */
+    public static final int MAX_TRANSACTIONS = 50_000;
+
+    /** Maximum serialized bytes; heap use is about three times as much. */
+    static final long MAX_BYTES = 24_000_000;
+
+    /** Maximum number of uncertified transactions per owner, so that one owner cannot fill the mempool. */
+    static final int MAX_UNCERTIFIED_PER_OWNER = 12_500;
+
+    /**
+     * Maximum number of mempool ancestors until long chains are enabled: release 1.0.0 rejects a transaction with more,
+     * even if it is final (finality.md).
+     */
+    public static final int MAX_ANCESTORS = 25;
+
+    /** Number of blocks that certified transactions may fill before approvals pause (finality.md). */
+    private static final int BUSY_BLOCKS = 2;
+
+    /** Lower bound of a block's byte budget; only a larger transaction can exceed the budget. */
+    private static final long LARGE_BYTES = 100_000;
+
+    /** Size of a payment with one input and a change output. */
+    private static final long TYPICAL_PAYMENT_BYTES = 284;
+
+    private final SequencedMap<Hash, PendingTransaction> all = new LinkedHashMap<>();
+    private final Map<OutPoint, PendingTransaction> spenders = new LinkedHashMap<>();
+    private final Map<Hash, Set<PendingTransaction>> children = new LinkedHashMap<>();
+    private final Map<Hash, PendingTransaction> certified = new LinkedHashMap<>();
+    private final Map<PublicKey, Integer> uncertifiedOf = new LinkedHashMap<>();
+    private final Set<PendingTransaction> largeCertified = new LinkedHashSet<>();
+    private final Map<PublicKey, Integer> voterNumbers = new TreeMap<>();
+    private long bytes;
+    private long certifiedBytes;
+
+    /** Returns the leading transactions that fit in a mempool, allowing for final ones above its byte limit. */
+    public static List<Transaction> asManyAsFit(Stream<Transaction> transactions) {
+        List<Transaction> taken = new ArrayList<>();
+        long room = MAX_BYTES + (long) BUSY_BLOCKS * BlockRules.MAX_BLOCK_BYTES;
+        Iterator<Transaction> rest = transactions.limit(MAX_TRANSACTIONS).iterator();
+        while (room > 0 && rest.hasNext()) {
+            taken.add(rest.next());
+            room -= Bincode.size(taken.getLast());
+        }
+        return taken;
+    }
+
+    public Optional<PendingTransaction> find(Hash txid) {
+        return Optional.ofNullable(all.get(txid));
+    }
+
+    /** Returns a copy of all transactions in arrival order, so the mempool may change during iteration. */
+    public List<PendingTransaction> all() {
+        return List.copyOf(all.values());
+    }
+
+    /** Returns a view of all transactions, newest first. */
+    public Collection<PendingTransaction> newestFirst() {
+        return all.sequencedValues().reversed();
+    }
+
+    /** Returns the certified transactions in certification order, so parents come first. */
+    public Collection<PendingTransaction> certified() {
+        return certified.values();
+    }
+
+    public MempoolSize size() {
+        return new MempoolSize(all.size(), bytes);
+    }
+
+    /**
+     * Whether certified transactions fill more than two blocks of this size; finality must not outpace block
+     * production. A transaction larger than a block counts as one block, because it gets a block of its own.
+     */
+    public boolean isBusy(long blockBytes) {
+        long excess = 0;
+        for (PendingTransaction large : largeCertified) {
+            excess += Math.max(0, large.bytes() - blockBytes);
+        }
+        return certifiedBytes - excess > BUSY_BLOCKS * blockBytes;
+    }
+
+    /** Whether there is no room for a typical payment from any owner. */
+    public boolean isFull() {
+        return all.size() >= MAX_TRANSACTIONS || bytes + TYPICAL_PAYMENT_BYTES > MAX_BYTES;
+    }
+
+    /** Adds an approval of the current set; each voter counts once. */
+    public void count(PendingTransaction pending, ApprovalBatch.Entry approval) {
+        PublicKey voter = approval.batch().voter();
+        Integer number = voterNumbers.get(voter);
+        if (number == null) {
+            number = voterNumbers.size();
+            voterNumbers.put(voter, number);
+        }
+        pending.count(approval, number);
+    }
+
+    /** Whether there is room for another transaction of this size from this owner. */
+    boolean hasRoom(long transactionBytes, PublicKey owner) {
+        return all.size() < MAX_TRANSACTIONS
+                && bytes + transactionBytes <= MAX_BYTES
+                && uncertifiedOf.getOrDefault(owner, 0) < MAX_UNCERTIFIED_PER_OWNER;
+    }
+
+    /** Returns the mempool transaction that spends an output. */
+    public Optional<PendingTransaction> spender(OutPoint outpoint) {
+        return Optional.ofNullable(spenders.get(outpoint));
+    }
+
+    /** Returns the other transactions that spend any of these outputs. */
+    public List<PendingTransaction> conflicts(Hash txid, List<OutPoint> spends) {
+        Set<PendingTransaction> rivals = new LinkedHashSet<>();
+        for (OutPoint outpoint : spends) {
+            PendingTransaction rival = spenders.get(outpoint);
+            if (rival != null && !rival.txid().equals(txid)) {
+                rivals.add(rival);
+            }
+        }
+        return List.copyOf(rivals);
+    }
+
+    /** Returns an output of a certified transaction, which may be spent before it is in a block. */
+    Optional<Utxo> certifiedOutput(OutPoint outpoint) {
+        PendingTransaction parent = certified.get(outpoint.txid());
+        if (parent == null) {
+            return Optional.empty();
+        }
+        List<TxOutput> outputs = parent.transaction().outputs();
+        return outpoint.vout() >= 0 && outpoint.vout() < outputs.size()
+                ? Optional.of(Utxo.of(outpoint, outputs.get(outpoint.vout())))
+                : Optional.empty();
+    }
+
+    /** Returns the transactions that spend outputs of this one. */
+    public List<PendingTransaction> childrenOf(Hash txid) {
+        return List.copyOf(children.getOrDefault(txid, Set.of()));
+    }
+
+    /** Whether a transaction with these inputs has more than {@link #MAX_ANCESTORS} ancestors. */
+    public boolean isChainTooLong(List<OutPoint> spends) {
+        Set<Hash> ancestors = new LinkedHashSet<>();
+        Deque<OutPoint> open = new ArrayDeque<>(spends);
+        while (!open.isEmpty() && ancestors.size() <= MAX_ANCESTORS) {
+            find(open.remove().txid())
+                    .filter(parent -> ancestors.add(parent.txid()))
+                    .ifPresent(parent -> open.addAll(parent.transaction().spends()));
+        }
+        return ancestors.size() > MAX_ANCESTORS;
+    }
+
+    public void add(PendingTransaction pending) {
+        all.put(pending.txid(), pending);
+        bytes += pending.bytes();
+        uncertifiedOf.merge(pending.owner(), 1, Integer::sum);
+        for (OutPoint outpoint : pending.transaction().spends()) {
+            spenders.put(outpoint, pending);
+            children.computeIfAbsent(outpoint.txid(), _ -> LinkedHashSet.newLinkedHashSet(1))
+                    .add(pending);
+        }
+    }
+
+    /** Records that the transaction has just been certified. */
+    public void certified(PendingTransaction pending) {
+        certified.put(pending.txid(), pending);
+        certifiedBytes += pending.bytes();
+        if (pending.bytes() > LARGE_BYTES) {
+            largeCertified.add(pending);
+        }
+        releaseOwnerQuota(pending.owner());
+    }
+
+    /** Starts a new voter set, in which no transaction is certified yet. */
+    public void beginSet() {
+        certified
+                .values()
+                .forEach(pending -> uncertifiedOf.merge(pending.owner(), 1, Integer::sum));
+        certified.clear();
+        largeCertified.clear();
+        voterNumbers.clear();
+        certifiedBytes = 0;
+        all.values().forEach(PendingTransaction::beginSet);
+    }
+
+    public void remove(PendingTransaction pending) {
+        all.remove(pending.txid());
+        bytes -= pending.bytes();
+        if (certified.remove(pending.txid()) != null) {
+            certifiedBytes -= pending.bytes();
+            largeCertified.remove(pending);
+        } else {
+            releaseOwnerQuota(pending.owner());
+        }
+        for (OutPoint outpoint : pending.transaction().spends()) {
+            spenders.remove(outpoint, pending);
+            unlinkChild(outpoint.txid(), pending);
+        }
+    }
+
+    private void unlinkChild(Hash parent, PendingTransaction child) {
+        Set<PendingTransaction> left = children.getOrDefault(parent, Set.of());
+        if (left.contains(child)) {
+            left.remove(child);
+            if (left.isEmpty()) {
+                children.remove(parent);
+            }
+        }
+    }
+
+    private void releaseOwnerQuota(PublicKey owner) {
+        uncertifiedOf.computeIfPresent(owner, (_, count) -> count > 1 ? count - 1 : null);
+    }
+}

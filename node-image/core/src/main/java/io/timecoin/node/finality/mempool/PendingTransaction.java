@@ -1,0 +1,228 @@
+package io.timecoin.node.finality.mempool;
+
+import io.timecoin.node.certificate.finality.Approval;
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.UtxoState;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.finality.mempool.PendingState.Certified;
+import io.timecoin.node.finality.mempool.PendingState.LocalApproval;
+import io.timecoin.node.finality.mempool.PendingState.Proof;
+import io.timecoin.node.finality.mempool.PendingState.Valid;
+import io.timecoin.node.finality.mempool.PendingState.Waiting;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A mempool transaction with its {@link PendingState} and approvals. Its signatures have been verified. */
+public final class PendingTransaction {
+    private final Transaction transaction;
+    private final Hash txid;
+    private final long bytes;
+    private final PublicKey owner;
+    private final Instant arrivedAt;
+
+    /** Kept only until they form a certificate, because each retains its whole batch. */
+    private final NavigableMap<PublicKey, ApprovalBatch.Entry> approvals = new TreeMap<>();
+
+    /** The voters that have approved it in the current set, by the index that {@link Mempool} assigns. */
+    private final BitSet voters = new BitSet();
+
+    private boolean isCertificateStored;
+    private PendingState state = Waiting.NEW;
+    private LocalApproval signingState = LocalApproval.NONE;
+    private Instant sentAt;
+    private Instant certificateSentAt;
+    private Optional<FinalityCertificate> shown = Optional.empty();
+
+    public PendingTransaction(Transaction transaction, Hash txid, Instant arrivedAt) {
+        this.transaction = transaction;
+        this.txid = txid;
+        this.bytes = Bincode.size(transaction);
+        this.owner =
+                SpendProof.parse(transaction.inputs().getFirst().scriptSig()).orElseThrow().key();
+        this.arrivedAt = arrivedAt;
+        this.sentAt = arrivedAt;
+        this.certificateSentAt = arrivedAt;
+    }
+
+    public Transaction transaction() {
+        return transaction;
+    }
+
+    public Hash txid() {
+        return txid;
+    }
+
+    /** Returns the serialized size. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Returns the key of the first input, whose mempool quota the transaction counts against. */
+    PublicKey owner() {
+        return owner;
+    }
+
+    public Instant arrivedAt() {
+        return arrivedAt;
+    }
+
+    public PendingState state() {
+        return state;
+    }
+
+    /**
+     * Moves the transaction to a new state.
+     *
+     * @param next the result of a transition of {@link #state}
+     */
+    public void transitionTo(PendingState next) {
+        state = next;
+    }
+
+    public boolean isCertified() {
+        return state instanceof Certified;
+    }
+
+    /** Whether a quorum of any set has approved it. */
+    public boolean isFinal() {
+        return state.proof().isPresent();
+    }
+
+    /** Records that a quorum of the current set has approved it. The caller stores the certificate. */
+    public void certify(Valid valid, FinalityCertificate certificate, Instant now) {
+        state = valid.certified(new Proof(certificate.approvals().size(), now));
+        approvals.clear();
+        shown = Optional.empty();
+    }
+
+    /** Whether the store had its certificate of the current set when it entered the mempool. */
+    public boolean isCertificateStored() {
+        return isCertificateStored;
+    }
+
+    /** Returns the fee in units of 10^-8 TIME, or 0 while an input is unavailable. */
+    public long fee() {
+        return switch (state) {
+            case Waiting _ -> 0;
+            case Valid valid -> valid.fee();
+            case Certified certified -> certified.fee();
+        };
+    }
+
+    /** Whether this node has approved it in the current set. */
+    public boolean isApproved() {
+        return signingState == LocalApproval.APPROVED;
+    }
+
+    /** Whether this node has locked its inputs for it, in any set. */
+    public boolean isLocked() {
+        return signingState != LocalApproval.NONE;
+    }
+
+    public void approve() {
+        signingState = LocalApproval.APPROVED;
+    }
+
+    /** Marks it as locked: the store has its locks, but does not record in which set it was approved. */
+    public void restoreLock() {
+        if (signingState == LocalApproval.NONE) {
+            signingState = LocalApproval.LOCKED;
+        }
+    }
+
+    /** Starts a new voter set, discarding the approvals of the previous one. */
+    void beginSet() {
+        approvals.clear();
+        voters.clear();
+        isCertificateStored = false;
+        shown = Optional.empty();
+        signingState = signingState.inNextSet();
+        state = state.inNextSet();
+    }
+
+    /**
+     * Restores a stored certificate.
+     *
+     * @param counts whether it is from the current set; others are not valid for block inclusion
+     */
+    public void restoreCertificate(FinalityCertificate proof, boolean counts) {
+        state = new Waiting(Optional.of(new Proof(proof.approvals().size(), arrivedAt)));
+        isCertificateStored = counts;
+        if (counts) {
+            receiveCertificate(proof);
+        }
+    }
+
+    /** Returns when the transaction or this node's approval of it was last sent. */
+    public Instant sentAt() {
+        return sentAt;
+    }
+
+    public void sent(Instant now) {
+        sentAt = now;
+    }
+
+    /** Returns when its certificate was last broadcast, or the arrival time if it never was. */
+    public Instant certificateSentAt() {
+        return certificateSentAt;
+    }
+
+    public void certificateSentAt(Instant now) {
+        certificateSentAt = now;
+    }
+
+    /** Adds an approval; each voter counts once. */
+    void count(ApprovalBatch.Entry approval, int voterNumber) {
+        voters.set(voterNumber);
+        if (!isCertified()) {
+            approvals.putIfAbsent(approval.batch().voter(), approval);
+        }
+    }
+
+    /** Returns a voter's approval in the current set; empty once the transaction is certified. */
+    public Optional<Approval> approvalOf(PublicKey voter) {
+        return Optional.ofNullable(approvals.get(voter)).map(ApprovalBatch.Entry::approval);
+    }
+
+    public int votes() {
+        return Math.max(voters.cardinality(), state.proof().map(Proof::approvals).orElse(0));
+    }
+
+    /** Records a certificate received from a peer or the store. */
+    public void receiveCertificate(FinalityCertificate proof) {
+        shown = Optional.of(proof);
+    }
+
+    /** Returns the received certificate, or builds one if the collected approvals form a quorum. */
+    public Optional<FinalityCertificate> proof(long set, int quorum) {
+        if (shown.isPresent() || approvals.size() < quorum) {
+            return shown;
+        }
+        List<Approval> counted = new ArrayList<>(quorum);
+        Iterator<ApprovalBatch.Entry> entries = approvals.values().iterator();
+        while (counted.size() < quorum) {
+            counted.add(entries.next().approval());
+        }
+        return Optional.of(new FinalityCertificate(txid, set, counted));
+    }
+
+    /** Returns the state of the outputs that it spends. */
+    public UtxoState stateOfInputs(int masternodes) {
+        Optional<Proof> proof = state.proof();
+        return proof.isPresent()
+                ? new UtxoState.SpentFinalized(txid, proof.get().since().getEpochSecond(), votes())
+                : new UtxoState.SpentPending(
+                        txid, votes(), masternodes, arrivedAt.getEpochSecond());
+    }
+}

@@ -1,0 +1,60 @@
+package io.timecoin.node.finality.mempool;
+
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.chain.UtxoState;
+import io.timecoin.node.finality.api.FinalityChain;
+import java.util.List;
+import java.util.Optional;
+
+/** Looks up spendable outputs: those in the UTXO set and those of certified transactions. */
+public final class SpendableOutputs {
+    private final FinalityChain chain;
+    private final Mempool pool;
+    private final Locks locks;
+
+    public SpendableOutputs(FinalityChain chain, Mempool pool, Locks locks) {
+        this.chain = chain;
+        this.pool = pool;
+        this.locks = locks;
+    }
+
+    public Optional<Utxo> available(OutPoint outpoint) {
+        Optional<Utxo> certified = pool.certifiedOutput(outpoint);
+        return certified.isPresent() ? certified : chain.unspent().find(outpoint);
+    }
+
+    /** Whether the first input is still spendable, which proves that no block contains the transaction. */
+    public boolean isOutsideBlocks(Transaction transaction) {
+        List<OutPoint> spends = transaction.spends();
+        return !spends.isEmpty() && available(spends.getFirst()).isPresent();
+    }
+
+    /** Whether all inputs of the transaction are available. */
+    public boolean areAvailable(Transaction transaction) {
+        return transaction.spends().stream().allMatch(spend -> available(spend).isPresent());
+    }
+
+    /** Whether each output is available, or will be once its mempool transaction is certified. */
+    public boolean areAvailableOrPending(List<OutPoint> outpoints) {
+        return outpoints.stream()
+                .allMatch(outpoint ->
+                        available(outpoint).isPresent() || pool.find(outpoint.txid()).isPresent());
+    }
+
+    /** Returns the state of an output, or empty if it does not exist or a block has spent it. */
+    public Optional<UtxoState> state(OutPoint outpoint) {
+        Optional<UtxoState> spent =
+                pool.spender(outpoint)
+                        .map(spender -> spender.stateOfInputs(chain.members().size()));
+        return spent.or(() -> available(outpoint).map(_ -> stateOfUnspent(outpoint)));
+    }
+
+    /** Returns unspent, or locked if a dropped transaction holds the lock; only that one may be resubmitted. */
+    public UtxoState stateOfUnspent(OutPoint outpoint) {
+        return locks.find(outpoint)
+                .<UtxoState>map(lock -> new UtxoState.Locked(lock.txid(), lock.lockedAt()))
+                .orElseGet(UtxoState.Unspent::new);
+    }
+}

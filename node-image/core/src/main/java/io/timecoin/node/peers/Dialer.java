@@ -1,0 +1,401 @@
+package io.timecoin.node.peers;
+
+import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.peers.DialTarget.State;
+import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEffect;
+import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeerTimer;
+import io.timecoin.node.peers.api.PeersSnapshot.MissingPeer;
+import io.timecoin.node.status.FlappingPeer;
+import io.timecoin.node.step.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides when to dial which address. The node with the lower id dials immediately and retries indefinitely; the other
+ * waits a grace period first (protocol.md, Connections). A {@link DialWindow} limits dials to configured addresses;
+ * learned addresses are tried one at a time, outside the window.
+ */
+final class Dialer {
+    /** Ten minutes of grace periods; then a peer is dialled even if a faulty voter keeps handshakes slow. */
+    private static final int MAX_POSTPONED = 120;
+
+    /** In a set this small, a slow handshake means a cold JVM or a slow link; waiting would only delay a restart. */
+    private static final int FEW_VOTERS = 10;
+
+    private final Duration grace;
+    private final LocalNode local;
+    private final DialSchedule schedule;
+    private final Predicate<NodeId> connected;
+    private final PeerAddressBook book;
+    private final Step<PeerEffect> out;
+    private final SortedMap<PeerAddress, DialTarget> targets = new TreeMap<>();
+    private final FlapDetector flaps = new FlapDetector();
+    private final DialWindow window = new DialWindow();
+    private Set<NodeId> members = Set.of();
+    private boolean hasQueue;
+    private boolean isWindowTimerArmed;
+
+    /**
+     * Creates a dialer without targets.
+     *
+     * @param connected whether a node has an active connection
+     * @param book addresses to try when too few peers are connected
+     */
+    Dialer(
+            LocalNode local,
+            PeerSettings settings,
+            Predicate<NodeId> connected,
+            PeerAddressBook book,
+            Step<PeerEffect> out) {
+        this.local = local;
+        this.grace = settings.directionGrace();
+        this.schedule = new DialSchedule(local.id(), settings);
+        this.connected = connected;
+        this.book = book;
+        this.out = out;
+    }
+
+    void setMembers(Collection<NodeId> changed) {
+        members = Set.copyOf(changed);
+    }
+
+    /** Replaces the configured peer list, skipping entries that refer to this node. */
+    void configure(Collection<ConfiguredPeer> peers) {
+        SortedMap<PeerAddress, DialTarget> before = new TreeMap<>(targets);
+        targets.clear();
+        for (ConfiguredPeer peer : peers) {
+            if (isSelf(peer)) {
+                continue;
+            }
+            DialTarget known = before.get(peer.address());
+            if (known != null && known.configured && known.peer.equals(peer)) {
+                targets.put(peer.address(), known);
+            } else {
+                DialTarget target = new DialTarget(peer, true, schedule.rank(peer.address()));
+                targets.put(peer.address(), target);
+                scheduleRetry(target);
+            }
+        }
+        before.values().stream()
+                .filter(target -> target.configured && !targets.containsKey(target.address()))
+                .forEach(removed -> flaps.remove(removed.address()));
+    }
+
+    /** Queues the address when its dial timer fires. */
+    void onDue(PeerAddress address) {
+        target(address).filter(target -> target.state == State.WAITING).ifPresent(this::enqueue);
+    }
+
+    /** Dials as many queued addresses as the window has room for; called at the end of each step. */
+    void dialQueued() {
+        if (hasQueue && window.hasRoom(out.now())) {
+            Iterator<DialTarget> queue =
+                    targets.values().stream()
+                            .filter(target -> target.state == State.QUEUED)
+                            .sorted(dialOrder())
+                            .iterator();
+            while (queue.hasNext() && window.hasRoom(out.now())) {
+                dialOrPostpone(queue.next());
+            }
+            hasQueue = queue.hasNext();
+        }
+        if (hasQueue && !isWindowTimerArmed) {
+            isWindowTimerArmed = true;
+            out.add(new PeerEffect.Arm(new PeerTimer.DialWindowDue(), DialWindow.CONNECTING));
+        }
+    }
+
+    /** Postpones the dial under congestion if the peer dials first: it has this node queued already. */
+    private void dialOrPostpone(DialTarget target) {
+        if (!schedule.dialsFirst(target.id)
+                && isCongested(out.now())
+                && target.postponed++ < MAX_POSTPONED) {
+            waitFor(grace, target);
+        } else {
+            target.postponed = 0;
+            window.onDial(target.address(), out.now());
+            dial(target);
+        }
+    }
+
+    private void waitFor(Duration delay, DialTarget target) {
+        target.state = State.WAITING;
+        out.add(new PeerEffect.Arm(new PeerTimer.DialDue(target.address()), delay));
+    }
+
+    /** Orders voters first, then by fewest failures, then peers that will not dial this node first. */
+    private Comparator<DialTarget> dialOrder() {
+        return Comparator.comparing((DialTarget target) -> !isMember(target.id))
+                .thenComparingInt(target -> target.failures)
+                .thenComparing(target -> !schedule.dialsFirst(target.id))
+                .thenComparingLong(target -> target.rank);
+    }
+
+    void onWindowDue() {
+        isWindowTimerArmed = false;
+    }
+
+    /** Whether dials are waiting for room in the window, on this node or probably on its peers. */
+    boolean isBusy(Instant now) {
+        return hasQueue || isCongested(now);
+    }
+
+    /** Whether a voter's handshake was slow recently, in a network large enough for queues to form. */
+    boolean isCongested(Instant now) {
+        return members.size() > FEW_VOTERS && window.isCongested(now);
+    }
+
+    /** Called when a dial has connected and its handshake begins. */
+    void onConnected(PeerAddress address) {
+        window.onConnected(address, out.now());
+    }
+
+    /** Called when a handshake completes, whether or not its connection is kept. */
+    void onHandshakeCompleted(Session session) {
+        if (session.isOutbound()) {
+            window.onCompleted(session.remote, out.now());
+        }
+        if (isMember(session.nodeId())) {
+            window.onVoterHandshake(session.age(out.now()), out.now());
+        }
+    }
+
+    /**
+     * Dials one address from the address book, if any leads to a peer that is not connected yet.
+     *
+     * @param wanted filters the candidates
+     * @return whether the address had not failed before, or another such dial is in progress
+     */
+    boolean tryLearned(Predicate<PeerAddressBook.Entry> wanted) {
+        boolean trying =
+                targets.values().stream()
+                        .anyMatch(target -> !target.configured && target.state == State.DIALLING);
+        if (trying) {
+            return true;
+        }
+        Predicate<PeerAddressBook.Entry> qualifies = wanted.and(this::isWorthTrying);
+        Optional<PeerAddressBook.Entry> next =
+                untriedVoter(qualifies).or(() -> book.best(qualifies));
+        next.map(PeerAddressBook.Entry::address).ifPresent(this::tryOnce);
+        return next.filter(entry -> entry.failures() == 0).isPresent();
+    }
+
+    /** Whether the address book has a matching candidate that has not failed yet. */
+    boolean hasUntried(Predicate<PeerAddressBook.Entry> wanted) {
+        return book.best(wanted.and(this::isWorthTrying))
+                .filter(entry -> entry.failures() == 0)
+                .isPresent();
+    }
+
+    /** Picks an untried voter. Each node starts with a different one, which spreads followers across voters. */
+    private Optional<PeerAddressBook.Entry> untriedVoter(
+            Predicate<PeerAddressBook.Entry> qualifies) {
+        List<PeerAddressBook.Entry> voters =
+                book.all(entry ->
+                        entry.failures() == 0 && isMember(entry.id()) && qualifies.test(entry));
+        return voters.isEmpty()
+                ? Optional.empty()
+                : Optional.of(voters.get(Math.floorMod(local.id().hashCode(), voters.size())));
+    }
+
+    private boolean isWorthTrying(PeerAddressBook.Entry entry) {
+        return !targets.containsKey(entry.address())
+                && !local.listenAddress().equals(Optional.of(entry.address()))
+                && entry.id().filter(connected).isEmpty()
+                && penalty(entry.address(), entry.id()).isZero();
+    }
+
+    private void tryOnce(PeerAddress address) {
+        DialTarget target =
+                new DialTarget(new ConfiguredPeer(Optional.empty(), address, ""), false, 0);
+        targets.put(address, target);
+        dial(target);
+    }
+
+    /** Called when a dial or its handshake fails. */
+    void onFailure(PeerAddress address, String reason) {
+        window.onFailed(address);
+        target(address)
+                .filter(target -> target.state == State.DIALLING)
+                .ifPresent(target -> failed(target, reason));
+    }
+
+    /** Called when the dial reached this node itself. */
+    void onSelf(PeerAddress address) {
+        window.onFailed(address);
+        target(address).ifPresent(target -> target.state = State.SELF);
+    }
+
+    /** Marks the peer's targets as connected after a handshake in either direction. */
+    void onReady(Session session) {
+        if (session.isOutbound()) {
+            target(session.remote)
+                    .ifPresent(target -> {
+                        target.state = State.CONNECTED;
+                        target.id = session.nodeId().or(() -> target.id);
+                    });
+        }
+        targetsOf(session)
+                .filter(DialTarget::isPending)
+                .forEach(target -> target.state = State.CONNECTED);
+    }
+
+    /** Resets the failure count on the peer's first traffic, which shows that it accepted the connection too. */
+    void onAlive(Session session) {
+        targetsOf(session).forEach(target -> target.failures = 0);
+    }
+
+    /** Called when a ready connection is still open at its next ping. */
+    void onOpen(Session session) {
+        targetsOf(session).forEach(target -> flaps.onOpen(target.address(), session, out.now()));
+    }
+
+    /** Called when a peer's last connection closes. Short-lived ones count as failed dials, even with traffic. */
+    void onLost(Session session, String reason) {
+        for (DialTarget target : targetsOf(session).toList()) {
+            if (target.state == State.CONNECTED) {
+                flaps.onLost(target.address(), session, reason, out.now());
+                target.lastFailure = reason;
+                target.failures =
+                        Math.max(target.failures + 1, flaps.drops(target.address(), out.now()));
+                scheduleRetry(target);
+            }
+        }
+    }
+
+    /** Whether the address is configured without an identity, so that a reference node may answer. */
+    boolean allowsReferenceNode(PeerAddress address) {
+        return isConfigured(address) && expected(address).isEmpty();
+    }
+
+    /** Returns the identity configured for the address. */
+    Optional<NodeId> expected(PeerAddress address) {
+        return target(address).flatMap(target -> target.peer.id());
+    }
+
+    boolean isConfigured(PeerAddress address) {
+        return target(address).filter(target -> target.configured).isPresent();
+    }
+
+    boolean hasConfigured() {
+        return targets.values().stream().anyMatch(target -> target.configured);
+    }
+
+    /** Returns the configured peer that a connection belongs to. */
+    Optional<ConfiguredPeer> configured(Session session) {
+        return targetsOf(session)
+                .filter(target -> target.configured)
+                .map(target -> target.peer)
+                .findFirst();
+    }
+
+    /** Returns the configured addresses, sorted. */
+    List<PeerAddress> configuredAddresses() {
+        return targets.values().stream()
+                .filter(target -> target.configured)
+                .map(DialTarget::address)
+                .toList();
+    }
+
+    /** Returns the configured addresses at which a node of this chain is expected or has been seen. */
+    List<PeerAddress> configuredOfChain() {
+        return targets.values().stream()
+                .filter(target -> target.configured)
+                .filter(target -> isMember(target.id) || book.servesChain(target.address()))
+                .map(DialTarget::address)
+                .toList();
+    }
+
+    List<FlappingPeer> flapping(Instant now) {
+        return flaps.flapping(now);
+    }
+
+    List<MissingPeer> missing() {
+        return targets.values().stream()
+                .filter(target -> target.configured)
+                .filter(target -> target.isPending() || target.state == State.DIALLING)
+                .filter(target -> target.id.filter(connected).isEmpty())
+                .map(target -> new MissingPeer(target.peer, target.failures, target.lastFailure))
+                .toList();
+    }
+
+    private void enqueue(DialTarget target) {
+        target.state = State.QUEUED;
+        hasQueue = true;
+    }
+
+    private void dial(DialTarget target) {
+        target.state = State.DIALLING;
+        out.add(new PeerEffect.Dial(target.address()));
+    }
+
+    private void failed(DialTarget target, String reason) {
+        target.lastFailure = reason;
+        target.failures++;
+        out.add(
+                new PeerReport.DialFailed(
+                        target.address(), target.peer.name(), target.failures, reason));
+        scheduleRetry(target);
+    }
+
+    /** Schedules the next dial of a target without a connection, or discards the target if it was learned. */
+    private void scheduleRetry(DialTarget target) {
+        if (target.id.filter(connected).isPresent()) {
+            target.state = State.CONNECTED;
+        } else if (!target.configured) {
+            targets.remove(target.address());
+            book.onFailure(target.address());
+        } else {
+            Duration wait =
+                    schedule.delay(target.address(), target.id, target.failures)
+                            .plus(penalty(target.address(), target.id));
+            if (wait.isZero()) {
+                enqueue(target);
+            } else {
+                waitFor(wait, target);
+            }
+        }
+    }
+
+    /** Returns the extra delay for a flapping peer. Voters are exempt, because the quorum may depend on them. */
+    private Duration penalty(PeerAddress address, Optional<NodeId> peer) {
+        return isMember(peer) ? Duration.ZERO : flaps.penalty(address, out.now());
+    }
+
+    private boolean isMember(Optional<NodeId> peer) {
+        return peer.filter(members::contains).isPresent();
+    }
+
+    private Stream<DialTarget> targetsOf(Session session) {
+        Predicate<DialTarget> dialled =
+                target -> session.isOutbound() && target.address().equals(session.remote);
+        Optional<NodeId> node = session.nodeId();
+        return targets.values().stream()
+                .filter(target ->
+                        dialled.test(target) || node.filter(target::belongsTo).isPresent());
+    }
+
+    private boolean isSelf(ConfiguredPeer peer) {
+        return peer.id().equals(Optional.of(local.id()))
+                || local.listenAddress().equals(Optional.of(peer.address()));
+    }
+
+    private Optional<DialTarget> target(PeerAddress address) {
+        return Optional.ofNullable(targets.get(address));
+    }
+}

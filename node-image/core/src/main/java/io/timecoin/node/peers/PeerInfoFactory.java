@@ -1,0 +1,63 @@
+package io.timecoin.node.peers;
+
+import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.peers.api.ConfiguredPeer;
+import io.timecoin.node.peers.api.PeerInfo;
+import io.timecoin.node.peers.handshake.LinkState;
+import io.timecoin.node.wire.NodeHello;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Builds the {@link PeerInfo} of a ready peer. Configured values take precedence over those the peer announces. */
+final class PeerInfoFactory {
+    /** Names and versions appear in logs and metrics, so values that do not match are omitted. */
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._+-]{1,64}");
+
+    private final Dialer dialer;
+
+    PeerInfoFactory(Dialer dialer) {
+        this.dialer = dialer;
+    }
+
+    PeerInfo describe(Session session) {
+        Optional<NodeHello> hello = session.hello;
+        return new PeerInfo(
+                hello.map(NodeHello::publicKey),
+                dialer.configured(session)
+                        .map(ConfiguredPeer::name)
+                        .filter(name -> !name.isEmpty())
+                        .or(() -> hello.map(NodeHello::name).filter(PeerInfoFactory::isPlain))
+                        .orElse(""),
+                dialAddress(session).orElse(session.remote),
+                session.direction,
+                session.link instanceof LinkState.Encrypted,
+                hello.map(NodeHello::version).filter(PeerInfoFactory::isPlain).orElse(""),
+                hello.map(NodeHello::capabilities).orElse(List.of()));
+    }
+
+    /** Returns the peer's dial address: the configured one, else the dialled one, else the announced one. */
+    Optional<PeerAddress> dialAddress(Session session) {
+        return dialer.configured(session)
+                .map(ConfiguredPeer::address)
+                .or(() -> Optional.of(session.remote).filter(remote -> session.isOutbound()))
+                .or(() ->
+                        session.hello
+                                .map(NodeHello::listenAddress)
+                                .flatMap(PeerInfoFactory::parse));
+    }
+
+    /** Parses an address sent by a peer; empty if it is invalid. */
+    static Optional<PeerAddress> parse(String text) {
+        try {
+            return Optional.of(PeerAddress.parse(text));
+        } catch (IllegalArgumentException notAnAddress) {
+            // Peers can send anything, and older nodes send a host without a port.
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isPlain(String text) {
+        return PLAIN.matcher(text).matches();
+    }
+}

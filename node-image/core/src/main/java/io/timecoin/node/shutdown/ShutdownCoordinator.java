@@ -1,0 +1,246 @@
+package io.timecoin.node.shutdown;
+
+import io.timecoin.node.chain.LittleEndian;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.StopMessage;
+import io.timecoin.node.wire.StopMessage.AskToStop;
+import io.timecoin.node.wire.StopMessage.Goodbye;
+import io.timecoin.node.wire.StopMessage.StopAnswer;
+import io.timecoin.node.wire.StopMessage.StopWithdrawn;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Delays the shutdown of a masternode until the others can keep a quorum without it (consensus.md, Stopping). It is a
+ * state machine without a clock or I/O. Every node runs one, because it also answers the requests of others.
+ */
+public final class ShutdownCoordinator {
+    /** The lifetime of a request. A node never stops on the answers to an older one. */
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * The lifetime of a grant that is not released, so that a crashed holder does not block others. It is longer than
+     * two requests, so that no earlier answer to another masternode is still in use when it expires.
+     */
+    static final Duration GRANT_TTL = Duration.ofSeconds(5);
+
+    /** How long a stopped node is listed as gone. Longer than a request, which it may have answered with "stays". */
+    static final Duration GOODBYE_TTL = Duration.ofSeconds(3);
+
+    /** After waiting this long for a quorum without it, a masternode may stop between two blocks. */
+    static final Duration QUORUM_WAIT = Duration.ofMinutes(5);
+
+    /** Enough time for a masternode to restart before the next block. */
+    public static final Duration BETWEEN_BLOCKS = Duration.ofMinutes(1);
+
+    private static final Duration MIN_RETRY_DELAY = Duration.ofMillis(500);
+
+    /** The retry jitter per voter, so that concurrent requests do not collide repeatedly. */
+    private static final Duration JITTER_PER_VOTER = Duration.ofMillis(150);
+
+    private static final int JITTER_STEPS = 1024;
+
+    private final PublicKey own;
+    private final ShutdownGrant grant = new ShutdownGrant();
+    private final SortedMap<PublicKey, PendingShutdown> waiting = new TreeMap<>();
+    private final Step<ShutdownEffect> step = new Step<>();
+    private Optional<ShutdownRequest> request = Optional.empty();
+    private Optional<PendingShutdown> ownWait = Optional.empty();
+    private boolean stopped;
+    private boolean quorumWaitExpired;
+    private long asked;
+
+    /** Creates the coordinator for a node's key, which need not be a masternode's. */
+    public ShutdownCoordinator(PublicKey own) {
+        this.own = own;
+    }
+
+    /** Handles one event at the given time and returns the effects to perform, in order. */
+    public List<ShutdownEffect> step(ShutdownEvent event, PeerView peerView, Instant now) {
+        step.begin(now);
+        if (!stopped) {
+            handle(event, peerView);
+        }
+        return step.end();
+    }
+
+    /** Returns the masternodes known to be waiting to shut down, including this one. */
+    public Collection<PendingShutdown> waiting() {
+        return Stream.concat(ownWait.stream(), waiting.values().stream()).toList();
+    }
+
+    private void handle(ShutdownEvent event, PeerView peerView) {
+        switch (event) {
+            case ShutdownEvent.Started() ->
+                    arm(new ShutdownTimer.EarlierGrantsExpired(), GRANT_TTL);
+            case ShutdownEvent.Requested(Duration grace) -> onShutdownRequested(grace, peerView);
+            case ShutdownEvent.Received(PublicKey from, StopMessage message) ->
+                    received(from, message, peerView);
+            case ShutdownEvent.Probed(PublicKey member, boolean keepsUp) ->
+                    received(member, new StopAnswer(asked, false, keepsUp, List.of()), peerView);
+            case ShutdownEvent.Disconnected(PublicKey peer) -> {
+                waiting.remove(peer);
+                request.ifPresent(open -> open.addGone(List.of(peer)));
+                decide(peerView);
+            }
+            case ShutdownEvent.TimerFired(ShutdownTimer timer) -> timerFired(timer, peerView);
+        }
+    }
+
+    private void onShutdownRequested(Duration grace, PeerView peerView) {
+        if (!grace.isPositive()) {
+            stop(ShutdownReason.NOW, peerView);
+        } else if (ownWait.isEmpty()) {
+            ownWait = Optional.of(new PendingShutdown(own, step.now(), 0));
+            arm(new ShutdownTimer.GraceExpired(), grace);
+            arm(new ShutdownTimer.QuorumWaitExpired(), QUORUM_WAIT);
+            sendRequest(peerView);
+        }
+    }
+
+    private void timerFired(ShutdownTimer timer, PeerView peerView) {
+        switch (timer) {
+            case ShutdownTimer.EarlierGrantsExpired() -> grant.enable();
+            case ShutdownTimer.GrantExpired() -> grant.expire();
+            case ShutdownTimer.GoodbyeExpired(PublicKey member) -> grant.goodbyeExpired(member);
+            case ShutdownTimer.RequestExpired() -> {
+                request.ifPresent(ShutdownRequest::expire);
+                decide(peerView);
+            }
+            case ShutdownTimer.Retry() -> sendRequest(peerView);
+            case ShutdownTimer.QuorumWaitExpired() -> quorumWaitExpired = true;
+            case ShutdownTimer.GraceExpired() -> stop(ShutdownReason.OUT_OF_TIME, peerView);
+        }
+    }
+
+    private void sendRequest(PeerView peerView) {
+        if (!peerView.isNeeded() || !peerView.hasFaultTolerance()) {
+            stop(ShutdownReason.NOT_NEEDED, peerView);
+            return;
+        }
+        asked++;
+        boolean ownYes = tryGrant(own, asked);
+        int needed = needed(peerView);
+        request = Optional.of(new ShutdownRequest(asked, needed, peerView, ownYes));
+        send(
+                peerView,
+                new AskToStop(asked, needed, ownWait.map(PendingShutdown::lacking).orElse(0)));
+        if (!peerView.unaware().isEmpty()) {
+            step.add(new ShutdownEffect.Probe(List.copyOf(peerView.unaware())));
+        }
+        arm(new ShutdownTimer.RequestExpired(), REQUEST_TIMEOUT);
+        decide(peerView);
+    }
+
+    /** Returns how many voters must stay: a quorum, or one less after a long wait if a restart fits between blocks. */
+    private int needed(PeerView peerView) {
+        int quorum = peerView.members().quorum();
+        boolean fitsBetween = peerView.untilNextBlock().compareTo(BETWEEN_BLOCKS) >= 0;
+        return quorumWaitExpired && fitsBetween ? quorum - 1 : quorum;
+    }
+
+    private void decide(PeerView peerView) {
+        request.map(ShutdownRequest::outcome)
+                .ifPresent(outcome -> {
+                    switch (outcome) {
+                        case GRANTED -> stop(ShutdownReason.SPARED, peerView);
+                        case REFUSED -> withdraw(peerView);
+                        case OPEN -> {}
+                    }
+                });
+    }
+
+    private void withdraw(PeerView peerView) {
+        ShutdownRequest refused = request.orElseThrow();
+        request = Optional.empty();
+        grant.release(own, refused.number());
+        send(peerView, new StopWithdrawn(refused.number()));
+        arm(new ShutdownTimer.Retry(), retryDelay(refused.number(), peerView.members().size()));
+        PendingShutdown before = ownWait.orElseThrow();
+        ownWait = Optional.of(new PendingShutdown(own, before.since(), refused.lacking()));
+        if (refused.number() == 1) {
+            step.add(new ShutdownEffect.Wait(refused.lacking()));
+        }
+    }
+
+    /** Returns a retry delay that differs for each masternode and request. */
+    private Duration retryDelay(long number, int members) {
+        Bytes seed = Sha256.hash(own.bytes(), LittleEndian.u64(number)).bytes();
+        long part = Long.remainderUnsigned(LittleEndian.readU64(seed, 0), JITTER_STEPS);
+        return MIN_RETRY_DELAY.plus(
+                JITTER_PER_VOTER.multipliedBy(members).multipliedBy(part).dividedBy(JITTER_STEPS));
+    }
+
+    private void stop(ShutdownReason reason, PeerView peerView) {
+        stopped = true;
+        request = Optional.empty();
+        send(peerView, new Goodbye());
+        step.add(new ShutdownEffect.Stop(reason));
+    }
+
+    private void received(PublicKey from, StopMessage message, PeerView peerView) {
+        if (!peerView.members().contains(from)) {
+            return;
+        }
+        switch (message) {
+            case AskToStop ask -> {
+                waiting.merge(
+                        from,
+                        new PendingShutdown(from, step.now(), ask.lacking()),
+                        (before, after) ->
+                                new PendingShutdown(from, before.since(), after.lacking()));
+                step.add(new ShutdownEffect.Send(List.of(from), answer(from, ask, peerView)));
+            }
+            case StopAnswer answer -> {
+                request.ifPresent(open -> open.answered(from, answer));
+                decide(peerView);
+            }
+            case StopWithdrawn(long number) -> grant.release(from, number);
+            case Goodbye() -> {
+                waiting.remove(from);
+                grant.saidGoodbye(from);
+                request.ifPresent(open -> open.addGone(List.of(from)));
+                arm(new ShutdownTimer.GoodbyeExpired(from), GOODBYE_TTL);
+                decide(peerView);
+            }
+        }
+    }
+
+    private StopAnswer answer(PublicKey from, AskToStop ask, PeerView peerView) {
+        List<PublicKey> gone =
+                grant.gone().stream().filter(member -> !member.equals(from)).toList();
+        long others =
+                Stream.concat(peerView.asked().stream(), peerView.unaware().stream())
+                        .filter(member -> !member.equals(from) && !gone.contains(member))
+                        .count();
+        boolean stays = peerView.takesPart() && others + 1 >= ask.staying();
+        return new StopAnswer(ask.number(), tryGrant(from, ask.number()), stays, gone);
+    }
+
+    private boolean tryGrant(PublicKey member, long number) {
+        boolean agrees = grant.tryGrant(member, number);
+        if (agrees) {
+            arm(new ShutdownTimer.GrantExpired(), GRANT_TTL);
+        }
+        return agrees;
+    }
+
+    private void send(PeerView peerView, StopMessage message) {
+        if (!peerView.asked().isEmpty()) {
+            step.add(new ShutdownEffect.Send(peerView.asked(), message));
+        }
+    }
+
+    private void arm(ShutdownTimer timer, Duration after) {
+        step.add(new ShutdownEffect.Arm(timer, after));
+    }
+}

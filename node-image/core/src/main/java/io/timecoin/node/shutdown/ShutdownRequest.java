@@ -1,0 +1,85 @@
+package io.timecoin.node.shutdown;
+
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.wire.StopMessage.StopAnswer;
+import java.util.Collection;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Tallies the answers to one shutdown request of this node. */
+final class ShutdownRequest {
+    /** The result of the answers so far. */
+    enum Outcome {
+        GRANTED,
+        OPEN,
+        REFUSED
+    }
+
+    private final long number;
+    private final int needed;
+    private final int voters;
+    private final SortedSet<PublicKey> open;
+    private final SortedSet<PublicKey> staying = new TreeSet<>();
+    private final SortedSet<PublicKey> gone = new TreeSet<>();
+    private int agreed;
+
+    /**
+     * Creates the tally of a request that was just sent.
+     *
+     * @param needed how many voters must stay up
+     * @param ownYes whether this node has granted its own request
+     */
+    ShutdownRequest(long number, int needed, PeerView peerView, boolean ownYes) {
+        this.number = number;
+        this.needed = needed;
+        this.open = new TreeSet<>(peerView.asked());
+        open.addAll(peerView.unaware());
+        // An earlier release never requests a grant and never gives one.
+        this.voters = peerView.members().size() - peerView.unaware().size();
+        this.agreed = ownYes ? 1 : 0;
+    }
+
+    long number() {
+        return number;
+    }
+
+    void answered(PublicKey member, StopAnswer answer) {
+        if (answer.number() == number && open.remove(member)) {
+            agreed += answer.agrees() ? 1 : 0;
+            if (answer.stays()) {
+                staying.add(member);
+            }
+            addGone(answer.gone());
+        }
+    }
+
+    /** Stops counting on these masternodes, whether they have answered or not. */
+    void addGone(Collection<PublicKey> members) {
+        gone.addAll(members);
+        open.removeAll(members);
+        staying.removeAll(gone);
+    }
+
+    Outcome outcome() {
+        if (staying.size() >= needed && isMajority(agreed)) {
+            return Outcome.GRANTED;
+        }
+        boolean canStill =
+                staying.size() + open.size() >= needed && isMajority(agreed + open.size());
+        return canStill ? Outcome.OPEN : Outcome.REFUSED;
+    }
+
+    private boolean isMajority(int yes) {
+        return 2 * yes > voters;
+    }
+
+    /** Treats the masternodes that have not answered as down. */
+    void expire() {
+        open.clear();
+    }
+
+    /** Returns how many more voters must be up for this one to stop. Those yet to answer are assumed to be up. */
+    int lacking() {
+        return Math.max(0, needed - staying.size() - open.size());
+    }
+}

@@ -1,0 +1,88 @@
+package io.timecoin.node.core.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.step.Step;
+import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
+import io.timecoin.node.wire.ExtensionMessage.CompactProposal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class CompactProposalBufferTest {
+    private static final ConnectionId LEADER = new ConnectionId(1);
+
+    private final Map<Hash, PendingView> mempool = new HashMap<>();
+    private final Step<NodeEffect> step = new Step<>();
+    private List<Hash> fetched = List.of();
+    private final CompactProposalBuffer proposals =
+            new CompactProposalBuffer(
+                    txid -> Optional.ofNullable(mempool.get(txid)), txids -> fetched = txids, step);
+    private final Transaction held = transaction(1);
+    private final Transaction lacked = transaction(2);
+
+    @Test
+    void aProposalWaitsForThePaymentsThatAreFetchedAndIsThenTheWholeOne() {
+        BlockProposal whole = proposal(List.of(held, lacked));
+        hold(held, 230);
+
+        proposals.add(LEADER, CompactProposal.of(whole));
+
+        assertThat(proposals.takeComplete(6)).isEmpty();
+        assertThat(fetched).containsExactly(lacked.txid());
+        hold(lacked, 230);
+        assertThat(proposals.takeComplete(6))
+                .containsExactly(new CompactProposalBuffer.Rebuilt(LEADER, whole));
+        assertThat(fetched).isEmpty();
+    }
+
+    @Test
+    void nothingIsFetchedForAHeightThatIsDecided() {
+        proposals.add(LEADER, CompactProposal.of(proposal(List.of(lacked))));
+
+        assertThat(proposals.takeComplete(7)).isEmpty();
+        assertThat(fetched).isEmpty();
+    }
+
+    @Test
+    void txidsThatExpandBeyondABlockAreRefused() {
+        hold(held, TransactionRules.MAX_BYTES);
+
+        proposals.add(LEADER, CompactProposal.of(proposal(Collections.nCopies(5, held))));
+
+        assertThat(proposals.takeComplete(6)).isEmpty();
+        assertThat(step.end()).singleElement().isInstanceOf(NodeReport.MessageRefused.class);
+    }
+
+    private void hold(Transaction payment, long bytes) {
+        mempool.put(
+                payment.txid(),
+                new PendingView(payment.txid(), payment, bytes, 0, Instant.EPOCH, 3, 4, true));
+    }
+
+    private static Transaction transaction(long timestamp) {
+        return new Transaction(1, List.of(), List.of(), 0, timestamp);
+    }
+
+    private static BlockProposal proposal(List<Transaction> payments) {
+        List<Transaction> all = new ArrayList<>(payments);
+        all.addFirst(transaction(0));
+        Block block = new Block(new BlockHeader(1, 7, Hash.ZERO, Hash.ZERO, 0, 0), all, List.of());
+        return new BlockProposal(block, "", Bytes.EMPTY, 0, Optional.empty());
+    }
+}

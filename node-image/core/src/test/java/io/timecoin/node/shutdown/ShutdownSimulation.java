@@ -1,0 +1,252 @@
+package io.timecoin.node.shutdown;
+
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.node.wire.StopMessage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Masternodes of many owners under a virtual clock, with nothing of a node but the questions whether one may stop. Links
+ * keep the order of messages and may be stuck for many seconds; whoever stops or dies is started again.
+ */
+final class ShutdownSimulation {
+    private static final Instant START = Instant.parse("2026-12-01T00:00:00Z");
+    private static final Duration UNTIL_NEXT_BLOCK = Duration.ofSeconds(8);
+
+    /** Who died so short a time ago, in milliseconds, could not be missing in the answers. */
+    private static final long A_MOMENT = 3_000;
+
+    private static final int LONGEST_STUCK = 12_000;
+    private static final int LONGEST_STOP = 1_500;
+
+    private record Planned(long at, long number, Runnable action) implements Comparable<Planned> {
+        @Override
+        public int compareTo(Planned other) {
+            int byTime = Long.compare(at, other.at);
+            return byTime == 0 ? Long.compare(number, other.number) : byTime;
+        }
+    }
+
+    /** One masternode: its machine while the process runs, and what it sees of the others. */
+    private static final class Node {
+        final PublicKey key;
+        final Map<ShutdownTimer, Long> timers = new HashMap<>();
+        final Map<Node, Long> arrivals = new HashMap<>();
+        final TreeSet<PublicKey> connected = new TreeSet<>();
+        Optional<ShutdownCoordinator> machine = Optional.empty();
+        boolean told;
+        int life;
+        long agreedAt = Long.MIN_VALUE / 2;
+        int agreedInLife;
+        long diedAt = Long.MIN_VALUE / 2;
+
+        Node(PublicKey key) {
+            this.key = key;
+        }
+    }
+
+    private final PriorityQueue<Planned> plan = new PriorityQueue<>();
+    private final List<Node> nodes = new ArrayList<>();
+    private final MemberSet members;
+    private final Random random;
+    private final ShutdownDefect defect;
+    private boolean quiet;
+    private long now;
+    private long planned;
+    private Optional<String> violation = Optional.empty();
+
+    ShutdownSimulation(long seed, ShutdownDefect defect) {
+        this.random = new Random(seed);
+        this.defect = defect;
+        StubSignatures keys = new StubSignatures();
+        for (int i = random.nextInt(4, 9); i > 0; i--) {
+            nodes.add(new Node(keys.signer("masternode " + i).publicKey()));
+        }
+        members =
+                new MemberSet(
+                        nodes.stream()
+                                .map(node ->
+                                        new Member(
+                                                node.key, MasternodeTier.FREE, "address", "name"))
+                                .toList());
+    }
+
+    /** Owners stop theirs at any time while links are stuck and processes die; then all stop at one moment. */
+    Optional<String> run() {
+        nodes.forEach(this::start);
+        runFor(ShutdownCoordinator.GRANT_TTL.toMillis() + 1);
+        for (int i = 0; i < 60; i++) {
+            Node node = nodes.get(random.nextInt(nodes.size()));
+            if (random.nextInt(4) == 0) {
+                end(node, true);
+            } else {
+                tell(node);
+            }
+            runFor(random.nextInt(1_000));
+        }
+        quiet = true;
+        runFor(60_000);
+        nodes.forEach(this::tell);
+        runFor(25_000);
+        return violation.or(() ->
+                nodes.stream().anyMatch(node -> node.told)
+                        ? Optional.of("somebody still waits")
+                        : Optional.empty());
+    }
+
+    private void runFor(long millis) {
+        long end = now + millis;
+        while (violation.isEmpty() && !plan.isEmpty() && plan.peek().at() <= end) {
+            Planned next = plan.remove();
+            now = next.at();
+            next.action().run();
+        }
+        now = end;
+    }
+
+    private void after(long millis, Runnable action) {
+        plan.add(new Planned(now + millis, planned++, action));
+    }
+
+    private void start(Node node) {
+        node.life++;
+        node.machine = Optional.of(new ShutdownCoordinator(node.key));
+        step(node, new ShutdownEvent.Started());
+        for (Node other : nodes) {
+            if (other != node && other.machine.isPresent()) {
+                node.connected.add(other.key);
+                other.connected.add(node.key);
+            }
+        }
+    }
+
+    private void tell(Node node) {
+        if (node.machine.isPresent() && !node.told) {
+            node.told = true;
+            step(node, new ShutdownEvent.Requested(Duration.ofHours(1)));
+        }
+    }
+
+    /** The process ends, and others notice when all that it sent has arrived. */
+    private void end(Node node, boolean dies) {
+        if (node.machine.isEmpty()) {
+            return;
+        }
+        node.machine = Optional.empty();
+        node.told = false;
+        node.timers.clear();
+        node.connected.clear();
+        node.diedAt = dies ? now : node.diedAt;
+        int life = node.life;
+        for (Node other : nodes) {
+            if (other != node) {
+                deliver(
+                        node,
+                        other,
+                        () -> {
+                            if (node.life == life) {
+                                other.connected.remove(node.key);
+                            }
+                            step(other, new ShutdownEvent.Disconnected(node.key));
+                        });
+            }
+        }
+        after(random.nextInt(LONGEST_STOP), () -> start(node));
+    }
+
+    private void deliver(Node from, Node to, Runnable arrival) {
+        boolean stuck = !quiet && random.nextInt(12) == 0;
+        long earliest = now + (stuck ? random.nextInt(LONGEST_STUCK) : random.nextInt(1, 100));
+        long at = from.arrivals.merge(to, earliest, Math::max);
+        int life = to.life;
+        after(
+                at - now,
+                () -> {
+                    if (to.life == life && to.machine.isPresent()) {
+                        arrival.run();
+                    }
+                });
+    }
+
+    private void step(Node node, ShutdownEvent event) {
+        node.machine
+                .map(machine -> machine.step(event, around(node), START.plusMillis(now)))
+                .ifPresent(effects -> effects.forEach(effect -> perform(node, effect)));
+    }
+
+    private PeerView around(Node node) {
+        return new PeerView(members, true, true, node.connected, new TreeSet<>(), UNTIL_NEXT_BLOCK);
+    }
+
+    private void perform(Node node, ShutdownEffect effect) {
+        switch (effect) {
+            case ShutdownEffect.Send(List<PublicKey> to, StopMessage intended) ->
+                    defect.insteadOf(intended).ifPresent(message -> send(node, to, message));
+            case ShutdownEffect.Arm(ShutdownTimer timer, Duration after) -> arm(node, timer, after);
+            case ShutdownEffect.Wait _, ShutdownEffect.Probe _ -> {}
+            case ShutdownEffect.Stop _ -> {
+                end(node, false);
+                check(node);
+            }
+        }
+    }
+
+    private void send(Node from, List<PublicKey> to, StopMessage message) {
+        if (message instanceof StopMessage.StopAnswer answer && answer.agrees()) {
+            checkYes(from);
+        }
+        Stream<Node> receivers = nodes.stream().filter(node -> to.contains(node.key));
+        receivers.forEach(other ->
+                deliver(
+                        from,
+                        other,
+                        () -> step(other, new ShutdownEvent.Received(from.key, message))));
+    }
+
+    private void arm(Node node, ShutdownTimer timer, Duration after) {
+        long number = planned;
+        node.timers.put(timer, number);
+        after(
+                defect.insteadOf(timer, after).toMillis(),
+                () -> {
+                    if (node.timers.remove(timer, number)) {
+                        step(node, new ShutdownEvent.TimerFired(timer));
+                    }
+                });
+    }
+
+    /** A process cannot know who has the yes of the one before it. */
+    private void checkYes(Node giver) {
+        if (giver.agreedInLife != giver.life
+                && now - giver.agreedAt < ShutdownCoordinator.REQUEST_TIMEOUT.toMillis()) {
+            violation = Optional.of("a yes is given while one of an earlier start may be in use");
+        }
+        giver.agreedAt = now;
+        giver.agreedInLife = giver.life;
+    }
+
+    /** Whoever goes leaves a quorum, but for those that died a moment ago. */
+    private void check(Node gone) {
+        long others =
+                nodes.stream()
+                        .filter(node -> node != gone)
+                        .filter(node -> node.machine.isPresent() || node.diedAt >= now - A_MOMENT)
+                        .count();
+        if (others < members.quorum()) {
+            violation = Optional.of(others + " of " + members.quorum() + " are there");
+        }
+    }
+}

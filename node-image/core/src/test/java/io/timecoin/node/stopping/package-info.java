@@ -1,4 +1,0 @@
-@NullMarked
-package io.timecoin.node.stopping;
-
-import org.jspecify.annotations.NullMarked;

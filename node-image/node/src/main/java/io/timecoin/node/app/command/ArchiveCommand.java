@@ -1,0 +1,64 @@
+package io.timecoin.node.app.command;
+
+import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.NodeConfig;
+import io.timecoin.node.app.runtime.ChainMirror;
+import io.timecoin.node.app.runtime.StartupLog;
+import io.timecoin.node.store.backup.Archive;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code time-node archive}: creates a backup from peers, without any masternode's disk or key. */
+@Command(
+        name = "archive",
+        description = {
+            "Fetch new blocks from peers into DIR, and keep a timestamped backup there.",
+            "Every block is verified. The node's key and data are not used, and it may keep running."
+        },
+        mixinStandardHelpOptions = true)
+public final class ArchiveCommand implements Callable<Integer> {
+    /** Maximum time without a new block; long enough to dial every peer several times. */
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
+
+    @Mixin private ConfigOptions options = new ConfigOptions();
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "DIR",
+            description = "The archive directory; use the same one each time.")
+    private Path directory = Path.of("archive");
+
+    @Option(
+            names = "--keep",
+            paramLabel = "COUNT",
+            description = "Number of backups to keep (default: ${DEFAULT-VALUE}).")
+    private int keep = 7;
+
+    @Override
+    public Integer call() throws Exception {
+        if (keep < 1) {
+            throw new ConfigException("--keep is " + keep + ": keep 1 backup or more");
+        }
+        NodeConfig config = options.read();
+        StartupLog.configure(config.log());
+        ChainMirror mirror = ChainMirror.open(config, directory.resolve("mirror"));
+        long height = mirror.catchUp(STALL_TIMEOUT);
+        Path made =
+                new Archive(directory)
+                        .add(
+                                mirror.setup().config().dataDir(),
+                                mirror.setup().identity(),
+                                Instant.now(),
+                                keep);
+        spec.commandLine().getOut().println(made + ": verified backup up to height " + height);
+        return NodeExitCode.STOPPED;
+    }
+}

@@ -1,0 +1,188 @@
+package io.timecoin.node.app.command;
+
+import io.timecoin.node.app.config.NodeConfig;
+import io.timecoin.node.app.config.NodeSetup;
+import io.timecoin.node.app.runtime.GenesisBootstrap;
+import io.timecoin.node.app.runtime.LoopClock;
+import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.backup.Archive;
+import io.timecoin.node.store.backup.Backup;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.DoubleConsumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Base class of the commands that work on the data directory named by the configuration. */
+public abstract class DataCommand implements Callable<Integer> {
+    @Mixin private ConfigOptions options = new ConfigOptions();
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws Exception {
+        NodeSetup setup = setUp(options.read());
+        print(execute(setup, setup.config().dataDir()));
+        return NodeExitCode.STOPPED;
+    }
+
+    /** Loads the files that the configuration refers to. */
+    NodeSetup setUp(NodeConfig config) throws Exception {
+        return NodeSetup.read(config);
+    }
+
+    /** Returns a callback that prints the progress of a UTXO set scan to standard error. */
+    DoubleConsumer progress() {
+        return new UtxoScanProgress(spec.commandLine().getErr()::println, System::nanoTime);
+    }
+
+    /** Runs the command and returns a one-line summary. */
+    abstract String execute(NodeSetup setup, Path directory);
+
+    private void print(String text) {
+        spec.commandLine().getOut().println(text);
+    }
+
+    /** {@code time-node backup}: copies the chain and verifies the copy. */
+    @Command(
+            name = "backup",
+            description = {
+                "Copy the chain to DIR and verify the copy. The node may keep running.",
+                "The backup contains neither the key nor the signing record, which would be stale when restored."
+            },
+            mixinStandardHelpOptions = true)
+    public static final class CreateBackup extends DataCommand {
+        @Parameters(paramLabel = "DIR", description = "A directory that holds no backup yet.")
+        private Path target = Path.of("backup");
+
+        @Override
+        String execute(NodeSetup setup, Path directory) {
+            long blocks = Backup.create(directory, target, setup.identity());
+            return target + ": verified backup of " + blocks + " blocks";
+        }
+    }
+
+    /** {@code time-node restore}: replaces a stopped node's data with a backup. */
+    @Command(
+            name = "restore",
+            description = {
+                "Replace a stopped node's data with the backup in DIR, which may come from any node.",
+                "Its newest block and UTXO set must be certified, and it must contain the trusted block if one is set.",
+                "Existing data is moved aside, and its signing record is kept."
+            },
+            mixinStandardHelpOptions = true)
+    public static final class Restore extends DataCommand {
+        @Parameters(
+                paramLabel = "DIR",
+                description =
+                        "The output of `time-node backup`, or of `time-node archive` (the newest backup is used).")
+        private Path backup = Path.of("backup");
+
+        @Mixin private ForgetVotes votes = new ForgetVotes();
+
+        @Option(
+                names = "--rewind",
+                description =
+                        "Continue the chain from the backup, losing later blocks. Use this only if all masternodes lost their data and all restore the same backup; otherwise the key may double-sign.")
+        private boolean rewind;
+
+        /** A node that joined by genesis hash lost the genesis with its data, so it is fetched first. */
+        @Override
+        NodeSetup setUp(NodeConfig config) throws Exception {
+            GenesisBootstrap.ensure(config, LoopClock.system());
+            return super.setUp(config);
+        }
+
+        @Override
+        String execute(NodeSetup setup, Path directory) {
+            Path source = Archive.findBackup(backup, setup.genesis().hash());
+            Optional<Path> aside =
+                    Backup.restore(
+                            source,
+                            directory,
+                            setup.identity(),
+                            setup.copyProof(),
+                            votes.areForgotten());
+            StringBuilder told = new StringBuilder(directory + ": restored");
+            if (!source.equals(backup)) {
+                told.append(" from ").append(source);
+            }
+            if (rewind) {
+                long height = Backup.rewind(directory, setup.identity());
+                told.append("; the chain continues from height ").append(height);
+            }
+            aside.ifPresent(old -> told.append("; the old data is in ").append(old));
+            return told.toString();
+        }
+    }
+
+    /** {@code time-node verify}: checks the integrity of a stopped node's data. */
+    @Command(
+            name = "verify",
+            description = "Verify the checksums, hashes and block links of a stopped node's data.",
+            mixinStandardHelpOptions = true)
+    public static final class Verify extends DataCommand {
+        @Override
+        String execute(NodeSetup setup, Path directory) {
+            try (ChainStore store = ChainStore.open(directory, setup.identity())) {
+                return directory + ": good; " + store.verify() + " blocks";
+            }
+        }
+    }
+
+    /** {@code time-node rebuild}: rebuilds a stopped node's state from its blocks. */
+    @Command(
+            name = "rebuild",
+            description = {
+                "Rebuild a stopped node's UTXO set, masternode set and indexes from",
+                "its blocks, checking the UTXO set after each block against its certificate."
+            },
+            mixinStandardHelpOptions = true)
+    public static final class Rebuild extends DataCommand {
+        @Override
+        String execute(NodeSetup setup, Path directory) {
+            try (ChainStore store = ChainStore.open(directory, setup.identity())) {
+                store.rebuild(setup.genesis());
+                return directory + ": rebuilt from its blocks";
+            }
+        }
+    }
+
+    /** {@code time-node resync}: moves damaged data aside so that the node syncs from scratch. */
+    @Command(
+            name = "resync",
+            description = {
+                "Move a stopped node's data aside so that it syncs from peers again.",
+                "The signing record is kept to prevent double-signing."
+            },
+            mixinStandardHelpOptions = true)
+    public static final class Resync extends DataCommand {
+        @Mixin private ForgetVotes votes = new ForgetVotes();
+
+        @Override
+        String execute(NodeSetup setup, Path directory) {
+            Path aside = ChainStore.reset(directory, setup.identity(), votes.areForgotten());
+            return "the old data is in " + aside + "; the next start syncs from scratch";
+        }
+    }
+
+    /** The {@code --forget-votes} option of the commands that replace the data holding the signing record. */
+    static final class ForgetVotes {
+        @Option(
+                names = "--forget-votes",
+                description = {
+                    "Continue even if the signing record is unreadable. Use this only after the "
+                            + "chain has advanced by a block; otherwise the key may double-sign."
+                })
+        private boolean forgotten;
+
+        boolean areForgotten() {
+            return forgotten;
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.timecoin.node.app.config;
+
+import io.timecoin.node.app.runtime.ChainMirror;
+import java.util.Map;
+
+/** The context in which a node runs, where it affects behaviour. */
+public enum NodeRole {
+    /** On a host, or in a container that the operator does not manage. */
+    STANDALONE,
+    /**
+     * In an operator-managed Pod. A sidecar may forward anyone's requests from loopback, and a Service keeps routing
+     * calls briefly after the Pod starts terminating.
+     */
+    POD,
+    /** As a {@link ChainMirror}. */
+    MIRROR;
+
+    /** Infers the role from what every operator release sets, because older nodes would reject a new setting. */
+    static NodeRole of(NodeConfig config, Map<String, String> environment) {
+        boolean inPod =
+                environment.containsKey("KUBERNETES_SERVICE_HOST")
+                        && environment.containsKey("POD_NAME");
+        return inPod && config.rpc().tokenFile().isPresent() ? POD : STANDALONE;
+    }
+}

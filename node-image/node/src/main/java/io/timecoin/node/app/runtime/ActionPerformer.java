@@ -1,0 +1,50 @@
+package io.timecoin.node.app.runtime;
+
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.log.NodeLog;
+import io.timecoin.node.metrics.NodeMetrics;
+import io.timecoin.node.rpc.NotificationPublisher;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Performs the core's externally visible effects: socket writes, log lines, metrics and client notifications. It runs
+ * on the event loop, so it must not block.
+ */
+record ActionPerformer(
+        NetworkActionPerformer sockets,
+        NodeLog log,
+        NodeMetrics metrics,
+        NotificationPublisher notices,
+        Submissions submissions,
+        RecoveryRequests recoveryRequests,
+        GcScheduler gcScheduler)
+        implements Consumer<List<NodeAction>> {
+    @Override
+    public void accept(List<NodeAction> acts) {
+        sockets.perform(acts);
+        acts.forEach(this::dispatch);
+    }
+
+    private void dispatch(NodeAction act) {
+        switch (act) {
+            case NodeAction.NetworkAction _ -> {}
+            case NodeAction.Answer(long ticket, var outcome) -> submissions.answer(ticket, outcome);
+            case NodeAction.RecoveryAnswered(long ticket, var answer) ->
+                    recoveryRequests.answer(ticket, answer);
+            case NodeAction.Notify(var notice) -> {
+                metrics.count(notice);
+                notices.publish(notice);
+                submissions.onNotice(notice);
+                gcScheduler.onPaymentActivity();
+            }
+            case NodeReport report -> {
+                log.write(report);
+                metrics.count(report);
+                notices.publish(report);
+                gcScheduler.onReport(report);
+            }
+        }
+    }
+}

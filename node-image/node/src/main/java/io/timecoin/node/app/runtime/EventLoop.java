@@ -1,0 +1,191 @@
+package io.timecoin.node.app.runtime;
+
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.store.error.StoreException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drives the node's state machine on the single thread that calls {@link #run}. Other threads queue events and queries
+ * in the inbox. Each tick drains queued entries, writes their effects in one synced batch, and only then sends.
+ */
+final class EventLoop {
+    /** Maximum entries per tick: one disk write covers many events, yet none waits long for it. */
+    static final int MAX_TICK_EVENTS = 256;
+
+    /** A tick takes no further entry after this time, because its messages, votes included, wait for its end. */
+    static final Duration MAX_TICK_TIME = Duration.ofMillis(50);
+
+    /** Longest wait of an idle loop; nothing depends on this wake-up. */
+    private static final Duration IDLE = Duration.ofMinutes(1);
+
+    private final Timers<NodeTimer> timers = new Timers<>();
+    private final StateMachine machine;
+    private final Consumer<List<Write>> store;
+    private final Consumer<List<NodeAction>> acts;
+    private final Inbox inbox;
+    private final LoopClock clock;
+    private volatile boolean stopping;
+    private ExitReason ending = ExitReason.STOPPED;
+
+    /** The state machine that the loop drives: {@code NodeCore::step}, or a stub in tests. */
+    @FunctionalInterface
+    interface StateMachine {
+        /** Handles one event and returns its effects in order. */
+        List<NodeEffect> step(NodeEvent event, Instant now);
+    }
+
+    /** The reason that {@link #run} returned. */
+    enum ExitReason {
+        /** A stop was requested. */
+        STOPPED,
+        /** The state derived from the blocks must be rebuilt, which happens when the store is next opened. */
+        REBUILD
+    }
+
+    /**
+     * @param store writes a batch and returns once it is on disk
+     * @param acts performs the externally visible effects of a tick, together and in order
+     */
+    EventLoop(
+            StateMachine machine,
+            Consumer<List<Write>> store,
+            Consumer<List<NodeAction>> acts,
+            Inbox inbox,
+            LoopClock clock) {
+        this.machine = machine;
+        this.store = store;
+        this.acts = acts;
+        this.inbox = inbox;
+        this.clock = clock;
+    }
+
+    /**
+     * Runs a query on the event loop after its tick's writes, so that the result reflects only durable state. Must be
+     * called from another thread.
+     *
+     * @throws TimeoutException if the loop did not run the query in time, or has stopped
+     */
+    <T> T query(Supplier<T> question, Duration atMost)
+            throws InterruptedException, TimeoutException {
+        FutureTask<T> task = new FutureTask<>(question::get);
+        inbox.add(task);
+        try {
+            return task.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the query failed", e.getCause());
+        } finally {
+            task.cancel(false);
+        }
+    }
+
+    /**
+     * Ends {@link #run} once the quorum can tolerate losing this node. Thread-safe; a later call may shorten the wait.
+     *
+     * @param grace the time after which the loop ends regardless
+     */
+    void requestShutdown(Duration grace) {
+        inbox.add(new NodeEvent.ShutdownRequested(grace));
+    }
+
+    /** Ends {@link #run} after the current tick. Queued events are dropped; peers resend them. */
+    void stop() {
+        stopping = true;
+        // Wakes an idle loop.
+        inbox.add(new FutureTask<>(() -> {}, true));
+    }
+
+    /**
+     * Runs the loop on the calling thread, which then owns the state machine, until {@link #stop} is called or the
+     * state must be rebuilt.
+     *
+     * @throws StoreException if a batch cannot be written; no message that depends on it was sent
+     */
+    ExitReason run() throws InterruptedException {
+        perform(machine.step(new NodeEvent.Started(), clock.now()));
+        while (!stopping) {
+            long untilTimer = timers.nanosToNext(clock.nanoTime()).orElse(IDLE.toNanos());
+            tick(inbox.poll(untilTimer));
+        }
+        return ending;
+    }
+
+    /** @param first null if a timer became due before any entry arrived */
+    private void tick(Inbox.@Nullable Entry first) {
+        List<NodeEffect> effects = new ArrayList<>();
+        List<FutureTask<?>> questions = new ArrayList<>();
+        long end = clock.nanoTime() + MAX_TICK_TIME.toNanos();
+        for (NodeTimer timer : timers.takeDue(clock.nanoTime())) {
+            step(new NodeEvent.TimerFired(timer), effects);
+        }
+        Inbox.Entry entry = first;
+        for (int taken = 1; entry != null; taken++) {
+            switch (entry) {
+                case Inbox.Entry.Event(NodeEvent event, Runnable handled) -> {
+                    step(event, effects);
+                    handled.run();
+                }
+                case Inbox.Entry.Query(FutureTask<?> task) -> questions.add(task);
+            }
+            boolean isOver = stopping || taken == MAX_TICK_EVENTS || clock.nanoTime() - end >= 0;
+            entry = isOver ? null : inbox.poll();
+        }
+        perform(effects);
+        questions.forEach(FutureTask::run);
+    }
+
+    /** Collects an event's effects. A block commit performs them at once: the next event reads it from the store. */
+    private void step(NodeEvent event, List<NodeEffect> effects) {
+        List<NodeEffect> following = machine.step(event, clock.now());
+        effects.addAll(following);
+        if (commits(following)) {
+            perform(effects);
+            effects.clear();
+        }
+    }
+
+    private static boolean commits(List<NodeEffect> effects) {
+        for (NodeEffect effect : effects) {
+            if (effect instanceof Write.Commit) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Persists, then sends (consensus.md, Blocks): no message leaves before the tick's writes are on disk. */
+    private void perform(List<NodeEffect> effects) {
+        List<Write> batch = NodeEffect.writes(effects);
+        if (!batch.isEmpty()) {
+            store.accept(batch);
+        }
+        List<NodeAction> due = new ArrayList<>();
+        for (NodeEffect effect : effects) {
+            switch (effect) {
+                case Write _ -> {}
+                case NodeAction act -> due.add(act);
+                case NodeEffect.Arm(NodeTimer timer, Duration delay) ->
+                        timers.arm(timer, delay, clock.nanoTime());
+                case NodeEffect.Stop _ -> stopping = true;
+                case NodeEffect.Restart() -> {
+                    ending = ExitReason.REBUILD;
+                    stopping = true;
+                }
+            }
+        }
+        acts.accept(due);
+    }
+}

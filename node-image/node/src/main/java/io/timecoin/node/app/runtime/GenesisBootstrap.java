@@ -1,0 +1,112 @@
+package io.timecoin.node.app.runtime;
+
+import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.GenesisLoader;
+import io.timecoin.node.app.config.NodeConfig;
+import io.timecoin.node.app.config.SetupFiles;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.core.GenesisDiscovery;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.log.NodeLog;
+import io.timecoin.node.net.NetworkSettings;
+import io.timecoin.node.peers.api.Encryption;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.rpc.RpcServer;
+import io.timecoin.node.store.error.FileErrors;
+import io.timecoin.node.wire.Capability;
+import java.io.IOException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Fetches the genesis from peers before the first start of a node that knows only its hash. */
+public final class GenesisBootstrap {
+    private static final Logger LOG = LoggerFactory.getLogger("node");
+
+    private GenesisBootstrap() {}
+
+    /** Returns once the genesis is on disk. If it is missing, blocks until a peer supplies it. */
+    public static void ensure(NodeConfig config, LoopClock clock)
+            throws ConfigException, IOException, InterruptedException {
+        if (GenesisLoader.find(config).isEmpty()) {
+            ensure(config, SetupFiles.read(config), clock);
+        }
+    }
+
+    /** Does the same for a caller that has already loaded the node's files. */
+    static void ensure(NodeConfig config, SetupFiles files, LoopClock clock)
+            throws ConfigException, IOException, InterruptedException {
+        if (GenesisLoader.find(config).isPresent()) {
+            return;
+        }
+        Hash wanted = config.genesisHash().orElseThrow();
+        LOG.atInfo().addKeyValue("genesis", wanted).log("asking the peers for the genesis");
+        Genesis genesis = fetch(config, files, wanted, clock);
+        try {
+            GenesisLoader.persist(config, genesis);
+        } catch (IOException e) {
+            throw new ConfigException(
+                    "the genesis cannot be written to dataDir: " + FileErrors.describe(e));
+        }
+        LOG.atInfo().addKeyValue("network", genesis.network()).log("genesis received");
+    }
+
+    private static Genesis fetch(NodeConfig config, SetupFiles files, Hash wanted, LoopClock clock)
+            throws ConfigException, IOException, InterruptedException {
+        try (CloseStack open = new CloseStack()) {
+            RpcServer rpc =
+                    RpcServer.startWaiting(
+                            config.rpc().listen().toSocket(),
+                            "asking the peers for the genesis " + wanted);
+            open.onClose(rpc::close);
+            PeerGateway gateway =
+                    new PeerGateway(NetworkSettings.defaults(config.p2pListen().toSocket()));
+            open.onClose(gateway.network()::shutdown);
+            if (config.p2pEncryption() != Encryption.OFF) {
+                gateway.network().prepareEncryption();
+            }
+            LocalNode local =
+                    new LocalNode(
+                            files.signer(),
+                            config.name(),
+                            config.version(),
+                            NodeConfig.nameOf(config.network()),
+                            wanted,
+                            clock.now().toEpochMilli(),
+                            List.of(Capability.COMPACT),
+                            config.p2pAdvertise());
+            GenesisDiscovery search =
+                    new GenesisDiscovery(config.peerSettings(), local, files.signatures());
+            gateway.inbox().add(new NodeEvent.Peers(new PeerEvent.PeersConfigured(files.peers())));
+            files.peersFile()
+                    .map(file -> PeersWatcher.start(file, gateway.inbox()))
+                    .ifPresent(watch -> open.onClose(watch::close));
+            NetworkActionPerformer sockets = new NetworkActionPerformer(gateway.network());
+            NodeLog log = new NodeLog(clock::now);
+            new EventLoop(
+                            search::step,
+                            _ -> {},
+                            acts -> {
+                                sockets.perform(acts);
+                                acts.forEach(act -> report(act, log));
+                            },
+                            gateway.inbox(),
+                            clock)
+                    .run();
+            return search.found().orElseThrow();
+        }
+    }
+
+    private static void report(NodeAction act, NodeLog log) {
+        switch (act) {
+            case NodeAction.NetworkAction _ -> {}
+            case NodeReport report -> log.write(report);
+            // There are no clients yet.
+            case NodeAction.Answer _, NodeAction.RecoveryAnswered _, NodeAction.Notify _ -> {}
+        }
+    }
+}

@@ -1,0 +1,373 @@
+package io.timecoin.node.app.runtime;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.app.config.EndorsementsFile;
+import io.timecoin.node.app.config.NodeConfig;
+import io.timecoin.node.app.config.NodeRole;
+import io.timecoin.node.app.config.NodeSetup;
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.core.NodeCore;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.core.state.StoredChain;
+import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.log.NodeLog;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.metrics.NodeMetrics;
+import io.timecoin.node.metrics.ProcessMetrics;
+import io.timecoin.node.metrics.RuntimeMetrics;
+import io.timecoin.node.metrics.SocketMetrics;
+import io.timecoin.node.net.NetworkSettings;
+import io.timecoin.node.net.PeerNetwork;
+import io.timecoin.node.peers.api.Encryption;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.rpc.Cookie;
+import io.timecoin.node.rpc.NotificationPublisher;
+import io.timecoin.node.rpc.RpcServer;
+import io.timecoin.node.rpc.RpcSettings;
+import io.timecoin.node.rpc.feed.NoticeFeed;
+import io.timecoin.node.rpc.http.AccessControl;
+import io.timecoin.node.rpc.http.HttpLimits;
+import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.node.settings.Setting;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.Housekeeping;
+import io.timecoin.node.store.StoredState;
+import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.sync.SyncSettings;
+import io.timecoin.node.wire.Capability;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** Wires together a running node: the store, peer sockets, the RPC server and the state machine. */
+public final class Node implements AutoCloseable {
+    private final CloseStack open;
+    private final EventLoop loop;
+    private final NodeQueries queries;
+    private final InetSocketAddress p2pAddress;
+    private final RpcServer rpc;
+
+    private Node(
+            CloseStack open,
+            EventLoop loop,
+            NodeQueries queries,
+            InetSocketAddress p2pAddress,
+            RpcServer rpc) {
+        this.open = open;
+        this.loop = loop;
+        this.queries = queries;
+        this.p2pAddress = p2pAddress;
+        this.rpc = rpc;
+    }
+
+    /**
+     * Opens the store and the ports. Peers and clients can then connect, and are served once {@link #run} is called.
+     *
+     * @throws IOException if a port cannot be bound
+     * @throws StoreException if the stored data is unusable
+     */
+    static Node start(NodeSetup setup, LoopClock clock) throws IOException {
+        CloseStack open = new CloseStack();
+        try {
+            return start(setup, clock, open);
+        } catch (IOException | RuntimeException e) {
+            open.close();
+            throw e;
+        }
+    }
+
+    private static Node start(NodeSetup setup, LoopClock clock, CloseStack open)
+            throws IOException {
+        NodeConfig config = setup.config();
+        ChainStore store = ChainStore.open(config.dataDir(), setup.identity());
+        open.onClose(store::close);
+        config.trusted().ifPresent(store::requireCheckpoint);
+        StoredChain chain = storedChain(setup, store);
+
+        Housekeeping housekeeping = Housekeeping.start(store, config.keepBlocks());
+        open.onClose(housekeeping::close);
+        NetworkSettings sockets = NetworkSettings.defaults(config.p2pListen().toSocket());
+        PeerGateway gateway = new PeerGateway(sockets);
+        open.onClose(gateway.network()::shutdown);
+        if (config.p2pEncryption() != Encryption.OFF) {
+            gateway.network().prepareEncryption();
+        }
+        InetSocketAddress p2pAddress = listen(gateway.network());
+
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        ProcessMetrics.register(registry);
+        SocketMetrics.register(registry, gateway.network().stats());
+        SocketMetrics.registerLimits(registry, sockets, config.peerSettings());
+        RuntimeMetrics runtime = new RuntimeMetrics(registry);
+        runtime.watchCertificate(setup.rpcCredentials()::certificateExpiry);
+        runtime.watchData(config.dataDir());
+        LoopInstrumentation timed = new LoopInstrumentation(runtime, gateway.inbox(), clock);
+        // Signature verification never blocks, so one thread per CPU is enough.
+        ExecutorService workers = Executors.newWorkStealingPool();
+        open.onClose(workers::shutdownNow);
+        SignatureVerifier signatures =
+                new PrefetchingVerifier(timed.timeVerifications(setup.signatures()), workers);
+        NodeCore core =
+                new NodeCore(
+                        settings(setup, p2pAddress, clock.now().toEpochMilli()), signatures, chain);
+        NoticeFeed feed = new NoticeFeed();
+        RecoveryRequests recoveryRequests = new RecoveryRequests();
+        Submissions submissions =
+                new Submissions(
+                        new InFlightPayments(clock::nanoTime),
+                        gateway.inbox()::add,
+                        runtime::recordFinality);
+        NodeMetrics metrics =
+                new NodeMetrics(registry, clock::now, setup.genesis().blockIntervalSeconds());
+        metrics.setRebuildHeight(store.rebuiltFor());
+        EventLoop loop =
+                new EventLoop(
+                        timed.timeSteps(core(core, metrics)),
+                        timed.timeWrites(store::write),
+                        new ActionPerformer(
+                                new NetworkActionPerformer(gateway.network()),
+                                new NodeLog(clock::now),
+                                metrics,
+                                new NotificationPublisher(
+                                        feed,
+                                        setup.genesis().type(),
+                                        height -> core.block(height).map(CertifiedBlock::block)),
+                                submissions,
+                                recoveryRequests,
+                                new GcScheduler(
+                                        System::gc,
+                                        store::releaseMemory,
+                                        Runtime.getRuntime()::totalMemory,
+                                        Runtime.getRuntime().maxMemory())),
+                        gateway.inbox(),
+                        clock);
+        gateway.inbox().add(new NodeEvent.Peers(new PeerEvent.PeersConfigured(setup.peers())));
+        store.finalVersion()
+                .map(version -> new NodeEvent.RolloutKnown(version.equals(config.version())))
+                .ifPresent(gateway.inbox()::add);
+        setup.peersFile()
+                .map(file -> PeersWatcher.start(file, gateway.inbox()))
+                .ifPresent(watch -> open.onClose(watch::close));
+
+        EndorsementsFile endorsements = new EndorsementsFile(config.endorsementsFile());
+        open.onClose(EndorsementsWatcher.start(endorsements, gateway.inbox())::interrupt);
+        open.onClose(
+                setup.recoveries()
+                                .watch(ids ->
+                                        gateway.inbox().add(new NodeEvent.RecoveriesAccepted(ids)))
+                        ::interrupt);
+        NodeQueries queries =
+                new NodeQueries(
+                        setup,
+                        setup.genesis().hash(),
+                        core,
+                        store,
+                        housekeeping,
+                        loop,
+                        clock,
+                        submissions,
+                        recoveryRequests,
+                        gateway.inbox());
+        RpcServer rpc =
+                RpcServer.start(
+                        rpcSettings(setup, Cookie.create(config.dataDir())),
+                        queries,
+                        feed,
+                        registry);
+        open.onClose(rpc::close);
+        open.onClose(setup.rpcCredentials().watch()::interrupt);
+        StartupLog.write(setup, p2pAddress, rpc.address());
+        return new Node(open, loop, queries, p2pAddress, rpc);
+    }
+
+    private static EventLoop.StateMachine core(NodeCore core, NodeMetrics metrics) {
+        return (event, now) -> {
+            List<NodeEffect> effects = core.step(event, now);
+            metrics.update(core.finality().size());
+            metrics.setMissedSlots(core.missedSlots());
+            if (beginsHeartbeat(event)) {
+                metrics.update(core.status(now));
+            }
+            return effects;
+        };
+    }
+
+    private static boolean beginsHeartbeat(NodeEvent event) {
+        return event instanceof NodeEvent.Started
+                || event instanceof NodeEvent.TimerFired(NodeTimer.HeartbeatDue());
+    }
+
+    private static RpcSettings rpcSettings(NodeSetup setup, Cookie cookie) {
+        NodeConfig.Rpc rpc = setup.config().rpc();
+        return new RpcSettings(
+                rpc.listen().toSocket(),
+                new AccessControl(
+                        Stream.concat(Stream.of(cookie.token()), setup.rpcToken().stream())
+                                .toList(),
+                        setup.rpcCredentials().clients(),
+                        rpc.origins(),
+                        setup.role() != NodeRole.POD),
+                rpc.methods(),
+                rpc.callsPerSecond(),
+                HttpLimits.DEFAULT.allowingCallsOf(NodeQueries.callTimeout(setup.genesis())),
+                setup.rpcCredentials()::certificate);
+    }
+
+    private static InetSocketAddress listen(PeerNetwork network) throws IOException {
+        try {
+            return network.listen();
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage()
+                            + ". Stop the program that holds the port, or set "
+                            + Setting.P2P_LISTEN.key()
+                            + " to another.",
+                    e);
+        }
+    }
+
+    /** Loads the chain state, writing the genesis block first if the store is new. */
+    private static StoredChain storedChain(NodeSetup setup, ChainStore store) {
+        StoredState found = store.load();
+        ChainState head = found.head().orElseGet(() -> writeGenesis(setup, store));
+        Membership membership =
+                found.membership().orElseGet(() -> Membership.genesis(setup.genesis().memberSet()));
+        return new StoredChain(
+                head,
+                membership,
+                found.consensusRecord(),
+                store.lowest(),
+                store.rebuiltFor(),
+                store.missedSlots(),
+                store.absences(),
+                store,
+                store.ledger(),
+                store.ledger(),
+                store.ledger().recovery());
+    }
+
+    private static ChainState writeGenesis(NodeSetup setup, ChainStore store) {
+        ChainState state = ChainState.genesis(setup.genesis());
+        // The configuration pins the genesis hash, so the certificate needs no signatures.
+        CommitCertificate certificate =
+                new CommitCertificate(0, 0, state.hash(), state.utxo().digest(), List.of());
+        Block block = setup.genesis().block();
+        List<UtxoChange> created = setup.genesis().changes();
+        store.write(
+                List.of(
+                        new Write.Commit(
+                                new CertifiedBlock(block, certificate),
+                                state,
+                                created,
+                                Optional.empty())));
+        return state;
+    }
+
+    private static NodeSettings settings(
+            NodeSetup setup, InetSocketAddress p2pAddress, long startMillis) {
+        NodeConfig config = setup.config();
+        LocalNode local =
+                new LocalNode(
+                        setup.signer(),
+                        config.name(),
+                        config.version(),
+                        NodeConfig.nameOf(config.network()),
+                        setup.genesis().hash(),
+                        startMillis,
+                        List.of(
+                                Capability.CONSENSUS,
+                                Capability.FINALITY,
+                                Capability.MEMBERSHIP,
+                                Capability.STOPPING,
+                                Capability.GENESIS,
+                                Capability.RELAY,
+                                Capability.NOTICES,
+                                Capability.PROPOSALS,
+                                Capability.CHAINS,
+                                Capability.COMPACT),
+                        config.p2pAdvertise().or(() -> reachable(p2pAddress)));
+        return new NodeSettings(
+                setup.genesis(),
+                local,
+                config.commit(),
+                config.peerSettings(),
+                setup.timeouts(),
+                SyncSettings.DEFAULT
+                        .withMirror(setup.role() == NodeRole.MIRROR)
+                        .withTrusted(config.trusted())
+                        .withRecoveries(setup.recoveries().current())
+                        .withKeptBlocks(config.keepBlocks().orElse(Long.MAX_VALUE)),
+                RuleSettings.agreeingAfter(config.newRulesAfter()));
+    }
+
+    /** Returns the listen address as one that peers can dial, unless it is the wildcard address. */
+    private static Optional<PeerAddress> reachable(InetSocketAddress listening) {
+        InetAddress host = listening.getAddress();
+        return host.isAnyLocalAddress()
+                ? Optional.empty()
+                : Optional.of(new PeerAddress(host.getHostAddress(), listening.getPort()));
+    }
+
+    /** Returns the status served at {@code GET /status}. Requires {@link #run} to be running. */
+    NodeStatus status() throws InterruptedException {
+        return queries.status();
+    }
+
+    /** Returns the bound P2P address, with the actual port. */
+    InetSocketAddress p2pAddress() {
+        return p2pAddress;
+    }
+
+    /** Returns the bound RPC address, with the actual port. */
+    InetSocketAddress rpcAddress() {
+        return rpc.address();
+    }
+
+    /**
+     * Runs the node on the calling thread until {@link #stop} is called or its state must be rebuilt.
+     *
+     * @throws StoreException if the stored data becomes unusable
+     */
+    EventLoop.ExitReason run() throws InterruptedException {
+        return loop.run();
+    }
+
+    /** Requests a graceful shutdown; see {@link EventLoop#requestShutdown}. */
+    void requestShutdown(Duration grace) {
+        loop.requestShutdown(grace);
+    }
+
+    /** See {@link RpcServer#drain}. */
+    public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
+        rpc.drain(atLeast, atMost);
+    }
+
+    /** Ends {@link #run}; any thread may call it. */
+    void stop() {
+        loop.stop();
+    }
+
+    /** Stops serving, closes all connections gracefully and closes the store. Call it after {@link #run} returns. */
+    @Override
+    public void close() {
+        open.close();
+    }
+}

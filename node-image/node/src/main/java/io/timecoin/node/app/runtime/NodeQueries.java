@@ -1,0 +1,198 @@
+package io.timecoin.node.app.runtime;
+
+import io.timecoin.node.app.config.NodeSetup;
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.NodeCore;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.finality.Finality;
+import io.timecoin.node.heartbeat.HeartbeatView;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.recovery.RecoveryAnswer;
+import io.timecoin.node.recovery.RecoveryRequest;
+import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.rpc.methods.NodeQuery;
+import io.timecoin.node.rpc.methods.NodeQuery.Finalization;
+import io.timecoin.node.rpc.methods.NodeUnavailableException;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.Housekeeping;
+import io.timecoin.node.store.query.LedgerIndex;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Serves the RPC layer's queries: in-memory state through the event loop, blocks directly from the store. */
+record NodeQueries(
+        NodeSetup setup,
+        Hash chainId,
+        NodeCore core,
+        ChainStore store,
+        Housekeeping housekeeping,
+        EventLoop loop,
+        LoopClock clock,
+        Submissions submissions,
+        RecoveryRequests recoveryRequests,
+        Inbox inbox)
+        implements NodeQuery {
+    /** Lower bound of the call timeout; a tick takes milliseconds, or a few hundred on a slow disk. */
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Below the 15 s timeout of this project's clients. */
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(12);
+
+    /** The call timeout is the block interval divided by this. */
+    private static final int INTERVAL_DIVISOR = 50;
+
+    /**
+     * Returns how long a call waits for the event loop before it fails with BUSY. Long intervals produce full blocks,
+     * which occupy the loop for seconds, and a call should wait for the commit rather than fail.
+     */
+    static Duration callTimeout(Duration blockInterval) {
+        long millis = blockInterval.toMillis() / INTERVAL_DIVISOR;
+        return Duration.ofMillis(
+                Math.clamp(millis, MIN_TIMEOUT.toMillis(), MAX_TIMEOUT.toMillis()));
+    }
+
+    static Duration callTimeout(Genesis genesis) {
+        return callTimeout(Duration.ofSeconds(genesis.blockIntervalSeconds()));
+    }
+
+    @Override
+    public Optional<String> housekeepingFailure() {
+        return housekeeping.failure();
+    }
+
+    @Override
+    public NodeStatus status() throws InterruptedException {
+        return query(() -> core.status(clock.now()));
+    }
+
+    @Override
+    public MemberSet members() throws InterruptedException {
+        return query(core::membership).registered();
+    }
+
+    @Override
+    public List<HeartbeatView> heartbeats() throws InterruptedException {
+        return query(core::heartbeats);
+    }
+
+    @Override
+    public List<Evidence> evidence() {
+        return store.evidence();
+    }
+
+    @Override
+    public Optional<CertifiedBlock> block(long height) {
+        return store.block(height);
+    }
+
+    @Override
+    public Optional<CommitCertificate> certificate(long height) {
+        return store.certificate(height);
+    }
+
+    @Override
+    public Optional<Long> heightOf(Hash block) {
+        return store.heightOf(block);
+    }
+
+    @Override
+    public long lowestBlock() {
+        return store.lowest();
+    }
+
+    @Override
+    public List<Long> membershipChanges(long above, int limit) {
+        return store.membershipChanges(above, limit);
+    }
+
+    @Override
+    public Submitted submit(Transaction transaction) {
+        return submissions.submit(transaction, callTimeout(setup.genesis()));
+    }
+
+    @Override
+    public Genesis genesis() {
+        return setup.genesis();
+    }
+
+    @Override
+    public Address ownAddress() {
+        return Address.of(setup.signer().publicKey(), setup.genesis().type());
+    }
+
+    @Override
+    public Set<OutPoint> collateral() throws InterruptedException {
+        return query(core::membership).collateral();
+    }
+
+    @Override
+    public LedgerIndex ledger() {
+        return store.ledger();
+    }
+
+    @Override
+    public <T> T finality(Function<Finality, T> question) throws InterruptedException {
+        return query(() -> question.apply(core.finality()));
+    }
+
+    @Override
+    public Finalization finalizeVersion() throws InterruptedException {
+        Finalization done = query(this::finalizeOnce);
+        inbox.add(new NodeEvent.RolloutKnown(true));
+        return done;
+    }
+
+    @Override
+    public RecoveryState recovery() throws InterruptedException {
+        return query(core::recovery);
+    }
+
+    @Override
+    public List<RecoveryId> recoveries() throws InterruptedException {
+        return query(core::recoveries);
+    }
+
+    @Override
+    public RecoveryAnswer recover(RecoveryRequest request) throws InterruptedException {
+        return recoveryRequests
+                .submit(request, inbox::add, callTimeout(setup.genesis()))
+                .orElseThrow(() ->
+                        new NodeUnavailableException("the node is busy or stopping; ask again"));
+    }
+
+    @Override
+    public void stop() {
+        loop.requestShutdown(Duration.ZERO);
+    }
+
+    private Finalization finalizeOnce() {
+        String version = setup.config().version();
+        boolean changed = !store.finalVersion().equals(Optional.of(version));
+        if (changed) {
+            store.finalizeVersion(version);
+        }
+        return new Finalization(version, changed);
+    }
+
+    private <T> T query(Supplier<T> question) throws InterruptedException {
+        try {
+            return loop.query(question, callTimeout(setup.genesis()));
+        } catch (TimeoutException e) {
+            throw new NodeUnavailableException("the node is busy or stopping; ask again");
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.timecoin.node.rpc.methods;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.timecoin.api.Amounts;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.rpc.http.Json;
+import io.timecoin.node.rpc.jsonrpc.CallException;
+import io.timecoin.node.rpc.jsonrpc.Method;
+import io.timecoin.node.rpc.jsonrpc.Parameters;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.store.query.TransactionLocation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Implements Bitcoin Core methods that explorers, wallets and exporters call but the reference node lacks. Names and
+ * result formats follow Bitcoin Core wherever they apply to this chain.
+ */
+final class BitcoinMethods {
+    private static final int MAX_TARGET = 1_008;
+
+    private final NodeQuery node;
+
+    private BitcoinMethods(NodeQuery node) {
+        this.node = node;
+    }
+
+    static List<Method> of(NodeQuery node) {
+        BitcoinMethods methods = new BitcoinMethods(node);
+        return List.of(
+                new Method("getbestblockhash", List.of(), _ -> methods.bestHash()),
+                new Method("getchaintips", List.of(), _ -> methods.tips()),
+                new Method("getconnectioncount", List.of(), _ -> methods.connections()),
+                new Method("gettxout", List.of("txid", "n", "include_mempool"), methods::output),
+                new Method(
+                        "estimatesmartfee",
+                        List.of("conf_target", "estimate_mode"),
+                        BitcoinMethods::fee),
+                new Method(
+                        "decoderawtransaction",
+                        List.of("hexstring"),
+                        given ->
+                                LedgerJson.transaction(
+                                        MempoolMethods.transaction(given, "hexstring"))));
+    }
+
+    private JsonNode bestHash() throws InterruptedException {
+        return TextNode.valueOf(node.status().chain().headHash());
+    }
+
+    /** There is always one tip, because a block signed by a quorum cannot be forked. */
+    private JsonNode tips() throws InterruptedException {
+        NodeStatus.Chain chain = node.status().chain();
+        var tips = Json.array();
+        tips.addObject()
+                .put("height", chain.height())
+                .put("hash", chain.headHash())
+                .put("branchlen", 0)
+                .put("status", "active");
+        return tips;
+    }
+
+    private JsonNode connections() throws InterruptedException {
+        return LongNode.valueOf(node.status().peers().size());
+    }
+
+    /** Returns JSON null for a spent or unknown output. */
+    private JsonNode output(Parameters parameters) throws CallException, InterruptedException {
+        OutPoint outpoint =
+                new OutPoint(
+                        parameters.hash("txid"),
+                        (int) parameters.optionalLong("n", 0, 0, Integer.MAX_VALUE));
+        List<PendingView> pending =
+                parameters.optionalBoolean("include_mempool", true)
+                        ? node.finality(finality -> finality.contents().pending())
+                        : List.of();
+        if (pending.stream().anyMatch(one -> one.transaction().spends().contains(outpoint))) {
+            return NullNode.instance;
+        }
+        Optional<Utxo> found =
+                node.ledger()
+                        .find(outpoint)
+                        .or(() ->
+                                pending.stream()
+                                        .flatMap(one -> Utxo.createdBy(one.transaction()).stream())
+                                        .filter(utxo -> utxo.outpoint().equals(outpoint))
+                                        .findFirst());
+        return found.isPresent() ? output(found.get()) : NullNode.instance;
+    }
+
+    private JsonNode output(Utxo utxo) throws InterruptedException {
+        NodeStatus.Chain chain = node.status().chain();
+        Optional<TransactionLocation> made = node.ledger().location(utxo.outpoint().txid());
+        ObjectNode json =
+                Json.object()
+                        .put("bestblock", chain.headHash())
+                        .put(
+                                "confirmations",
+                                made.map(location ->
+                                                Math.max(1, chain.height() - location.height() + 1))
+                                        .orElse(0L))
+                        .put("value", Amounts.decimal(utxo.value()));
+        json.putObject("scriptPubKey")
+                .put("hex", utxo.scriptPubkey().toHex())
+                .put("address", utxo.address());
+        return json.put("coinbase", made.filter(location -> location.index() == 0).isPresent());
+    }
+
+    /** Returns no fee rate, like Bitcoin Core without an estimate: fees here do not depend on size. */
+    private static JsonNode fee(Parameters parameters) throws CallException {
+        long blocks = parameters.optionalLong("conf_target", 1, 1, MAX_TARGET);
+        ObjectNode json = Json.object();
+        json.putArray("errors")
+                .add(
+                        "a fee does not depend on the size: it is 1/%d of all outputs at most, and at least %s TIME"
+                                .formatted(Fees.RATE_DIVISOR, Amounts.text(Fees.MINIMUM)));
+        return json.put("blocks", blocks);
+    }
+}

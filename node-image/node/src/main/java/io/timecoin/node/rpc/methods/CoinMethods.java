@@ -1,0 +1,220 @@
+package io.timecoin.node.rpc.methods;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.timecoin.api.Amounts;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.OutputOwner;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.rpc.http.Json;
+import io.timecoin.node.rpc.jsonrpc.CallException;
+import io.timecoin.node.rpc.jsonrpc.ErrorCode;
+import io.timecoin.node.rpc.jsonrpc.Method;
+import io.timecoin.node.rpc.jsonrpc.Parameters;
+import io.timecoin.node.store.query.TransactionLocation;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Implements the methods for balances, unspent outputs and address history (api.md). */
+final class CoinMethods {
+    /** Maximum addresses per call; a larger wallet needs several calls. */
+    private static final int MAX_ADDRESSES = 1_000;
+
+    /** Maximum outputs per response, about 3 MB of JSON. */
+    private static final int MAX_OUTPUTS = 10_000;
+
+    private static final int DEFAULT_HISTORY = 50;
+    private static final int MAX_HISTORY = 1_000;
+
+    private final NodeQuery node;
+    private final LedgerView ledger;
+
+    private CoinMethods(NodeQuery node) {
+        this.node = node;
+        this.ledger = new LedgerView(node);
+    }
+
+    static List<Method> of(NodeQuery node) {
+        CoinMethods coins = new CoinMethods(node);
+        return List.of(
+                new Method("getbalance", List.of("address"), coins::balance),
+                new Method(
+                        "listunspent",
+                        List.of(
+                                "minconf",
+                                "maxconf",
+                                "addresses",
+                                "limit",
+                                "after",
+                                "include_unspendable"),
+                        coins::unspent),
+                new Method(
+                        "getaddresshistory",
+                        List.of("address", "limit", "before"),
+                        coins::history));
+    }
+
+    /** Returns the balance of an address, by default the node's own. The reference node sums all addresses. */
+    private JsonNode balance(Parameters parameters) throws CallException, InterruptedException {
+        String address =
+                parameters.has("address")
+                        ? address(parameters.text("address"), node)
+                        : node.ownAddress().toString();
+        long sum =
+                ledger.outputs(
+                        Set.of(address),
+                        Optional.empty(),
+                        outputs ->
+                                outputs.filter(OwnedOutputs.Owned::isSpendable)
+                                        .mapToLong(output -> output.utxo().value())
+                                        .reduce(0, Math::addExact));
+        return DecimalNode.valueOf(Amounts.decimal(sum));
+    }
+
+    private JsonNode unspent(Parameters parameters) throws CallException, InterruptedException {
+        long least = parameters.optionalLong("minconf", 0, 0, Long.MAX_VALUE);
+        long most = parameters.optionalLong("maxconf", Long.MAX_VALUE, 0, Long.MAX_VALUE);
+        boolean all = parameters.optionalBoolean("include_unspendable", false);
+        Set<String> addresses = addresses(parameters, node);
+        if (addresses.isEmpty()) {
+            addresses.add(node.ownAddress().toString());
+        }
+        long limit = parameters.optionalLong("limit", MAX_OUTPUTS, 1, MAX_OUTPUTS);
+        Optional<OutPoint> after =
+                parameters.has("after")
+                        ? Optional.of(outpoint(parameters.text("after")))
+                        : Optional.empty();
+        long head = node.status().chain().height();
+        List<ObjectNode> page =
+                ledger.outputs(
+                        addresses,
+                        after,
+                        outputs ->
+                                outputs.filter(output -> all || output.isSpendable())
+                                        .map(output -> confirmed(output, head))
+                                        .filter(output -> output.isBetween(least, most))
+                                        .limit(limit)
+                                        .map(Unspent::toJson)
+                                        .toList());
+        return Json.array().addAll(page);
+    }
+
+    private Unspent confirmed(OwnedOutputs.Owned output, long head) {
+        long confirmations =
+                Optional.of(output.utxo().outpoint().txid())
+                        .filter(_ -> output.inBlock())
+                        .flatMap(node.ledger()::location)
+                        .map(location -> Math.max(1, head - location.height() + 1))
+                        .orElse(0L);
+        return new Unspent(output, confirmations);
+    }
+
+    /** An entry of {@code listunspent}. */
+    private record Unspent(OwnedOutputs.Owned output, long confirmations) {
+        boolean isBetween(long least, long most) {
+            return confirmations >= least && confirmations <= most;
+        }
+
+        ObjectNode toJson() {
+            Utxo utxo = output.utxo();
+            ObjectNode json =
+                    Json.object()
+                            .put("address", OutputOwner.account(utxo.scriptPubkey()).toUtf8())
+                            .put("amount", Amounts.decimal(utxo.value()))
+                            .put("confirmations", confirmations)
+                            .put("safe", true)
+                            .put("solvable", true)
+                            .put("spendable", output.isSpendable())
+                            .put("txid", utxo.outpoint().txid().toHex())
+                            .put("vout", Integer.toUnsignedLong(utxo.outpoint().vout()));
+            output.masternode()
+                    .ifPresent(member -> json.set("masternode", LedgerJson.masternode(member)));
+            output.spend()
+                    .ifPresent(spend ->
+                            json.put("spender", spend.txid().toHex())
+                                    .put("since", spend.lockedAt()));
+            return json;
+        }
+    }
+
+    private static OutPoint outpoint(String text) throws CallException {
+        try {
+            return OutPoint.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new CallException(
+                    ErrorCode.INVALID_PARAMETER,
+                    "\"" + text + "\" is no output: " + e.getMessage());
+        }
+    }
+
+    private JsonNode history(Parameters parameters) throws CallException, InterruptedException {
+        String address = address(parameters.text("address"), node);
+        int limit = (int) parameters.optionalLong("limit", DEFAULT_HISTORY, 1, MAX_HISTORY);
+        Optional<TransactionLocation> before =
+                parameters.has("before") ? Optional.of(place(parameters)) : Optional.empty();
+        ArrayNode list = Json.array();
+        BlockReader blocks = new BlockReader(node);
+        for (TransactionLocation location :
+                node.ledger().history(Bytes.utf8(address), before, limit)) {
+            blocks.at(location)
+                    .ifPresent(confirmed ->
+                            list.addObject()
+                                    .put("txid", confirmed.transaction().txid().toHex())
+                                    .put("height", location.height())
+                                    .put(
+                                            "received",
+                                            Amounts.decimal(
+                                                    LedgerView.received(
+                                                            confirmed.transaction(), address)))
+                                    .put(
+                                            "spent",
+                                            Amounts.decimal(LedgerView.spent(confirmed, address))));
+        }
+        return list;
+    }
+
+    /** A transaction ID as {@code before} lets a page continue in the middle of a block. */
+    private TransactionLocation place(Parameters parameters) throws CallException {
+        if (!parameters.required("before").isTextual()) {
+            return new TransactionLocation(parameters.height("before"), 0);
+        }
+        Hash txid = parameters.hash("before");
+        return node.ledger()
+                .location(txid)
+                .orElseThrow(() ->
+                        new CallException(
+                                ErrorCode.NOT_FOUND,
+                                "before: no block has the transaction " + txid));
+    }
+
+    /** Parses the {@code addresses} parameter; empty if it is omitted. */
+    static Set<String> addresses(Parameters parameters, NodeQuery node) throws CallException {
+        Set<String> addresses = new LinkedHashSet<>();
+        for (String text : parameters.optionalStrings("addresses", MAX_ADDRESSES)) {
+            addresses.add(address(text, node));
+        }
+        return addresses;
+    }
+
+    private static String address(String text, NodeQuery node) throws CallException {
+        try {
+            Address address = Address.parse(text);
+            if (address.network() == node.genesis().type()) {
+                return text;
+            }
+        } catch (IllegalArgumentException e) {
+            throw new CallException(
+                    ErrorCode.INVALID_PARAMETER,
+                    "\"" + text + "\" is no address: " + e.getMessage());
+        }
+        throw new CallException(
+                ErrorCode.INVALID_PARAMETER, text + " is an address of another network");
+    }
+}

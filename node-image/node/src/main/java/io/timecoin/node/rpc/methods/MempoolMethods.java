@@ -1,0 +1,109 @@
+package io.timecoin.node.rpc.methods;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.timecoin.api.Amounts;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BincodeException;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.finality.api.PendingView;
+import io.timecoin.node.finality.api.SubmissionOutcome;
+import io.timecoin.node.rpc.http.Json;
+import io.timecoin.node.rpc.jsonrpc.CallException;
+import io.timecoin.node.rpc.jsonrpc.ErrorCode;
+import io.timecoin.node.rpc.jsonrpc.Method;
+import io.timecoin.node.rpc.jsonrpc.Parameters;
+import java.util.List;
+
+/** Implements the methods that submit transactions and inspect the mempool (api.md). */
+final class MempoolMethods {
+    /** In bytes. The reference node reports this limit without enforcing it, and clients expect the field. */
+    private static final long MAX_MEMPOOL = 300_000_000;
+
+    private final NodeQuery node;
+
+    private MempoolMethods(NodeQuery node) {
+        this.node = node;
+    }
+
+    static List<Method> of(NodeQuery node) {
+        MempoolMethods mempool = new MempoolMethods(node);
+        return List.of(
+                new Method("sendrawtransaction", List.of("hex"), (Method.Pipelined) mempool::send),
+                new Method("getrawmempool", List.of("verbose"), mempool::list),
+                new Method("getmempoolinfo", List.of(), _ -> mempool.info()));
+    }
+
+    private Method.Result send(Parameters parameters) throws CallException {
+        NodeQuery.Submitted submitted = node.submit(transaction(parameters, "hex"));
+        return () -> result(submitted.await());
+    }
+
+    private static JsonNode result(SubmissionOutcome outcome) throws CallException {
+        return switch (outcome) {
+            case SubmissionOutcome.Accepted(var txid, _) -> TextNode.valueOf(txid.toHex());
+            case SubmissionOutcome.Refused(var reason, String sentence) ->
+                    throw new CallException(codeOf(reason), reason.name(), sentence);
+        };
+    }
+
+    private static ErrorCode codeOf(SubmissionOutcome.Reason reason) {
+        return switch (reason) {
+            case INVALID, CONFLICT -> ErrorCode.TRANSACTION_REFUSED;
+            case UNKNOWN_INPUT, CHAIN_TOO_LONG, BUSY -> ErrorCode.BUSY;
+        };
+    }
+
+    /** Decodes a required parameter that holds a hex-encoded transaction. */
+    static Transaction transaction(Parameters parameters, String name) throws CallException {
+        String hex = parameters.text(name);
+        try {
+            return Bincode.decodeTransaction(Bytes.fromHex(hex));
+        } catch (BincodeException e) {
+            throw new CallException(
+                    ErrorCode.INVALID_PARAMETER, name + " is no transaction: " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CallException(
+                    ErrorCode.INVALID_PARAMETER, name + " is not pairs of hex digits");
+        }
+    }
+
+    private JsonNode list(Parameters parameters) throws CallException, InterruptedException {
+        List<PendingView> pending = node.finality(finality -> finality.contents().pending());
+        if (parameters.optionalVerbosity("verbose", 0, 1) == 0) {
+            ArrayNode ids = Json.array();
+            pending.forEach(one -> ids.add(one.txid().toHex()));
+            return ids;
+        }
+        ObjectNode byId = Json.object();
+        for (PendingView one : pending) {
+            byId.set(
+                    one.txid().toHex(),
+                    Json.object()
+                            .put("size", one.bytes())
+                            .put("fee", Amounts.decimal(one.fee()))
+                            .put("time", one.arrivedAt().getEpochSecond())
+                            .put("approvals", one.votes())
+                            .put("masternodes", one.masternodes())
+                            .put("final", one.isFinal()));
+        }
+        return byId;
+    }
+
+    private JsonNode info() throws InterruptedException {
+        List<PendingView> pending = node.finality(finality -> finality.contents().pending());
+        long bytes = pending.stream().mapToLong(PendingView::bytes).sum();
+        return Json.object()
+                .put("bytes", bytes)
+                .put("loaded", true)
+                .put("maxmempool", MAX_MEMPOOL)
+                .put("mempoolminfee", Amounts.decimal(Fees.MINIMUM))
+                .put("minrelaytxfee", Amounts.decimal(Fees.MINIMUM))
+                .put("size", pending.size())
+                .put("usage", bytes);
+    }
+}

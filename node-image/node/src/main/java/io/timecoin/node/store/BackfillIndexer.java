@@ -1,0 +1,94 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.query.TransactionLocation;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Indexes backfilled blocks, which arrive in descending order below the store's lowest block. The owner of a spent
+ * output is known only when the block that created it arrives, and is recorded then. Existing index rows do not change.
+ */
+final class BackfillIndexer {
+    private final TransactionIndex index;
+    private final RowWriter writes;
+    private final LedgerStore ledger;
+
+    /** The rows that this batch adds, which cannot be read back yet. */
+    private final Map<OutPoint, Spender> spenders = new HashMap<>();
+
+    private final Map<Long, Set<Utxo>> undo = new HashMap<>();
+
+    /** A spending transaction. Only an index that stores the txid asks for it. */
+    private record Spender(TransactionLocation location, Supplier<Hash> txid) {}
+
+    BackfillIndexer(TransactionIndex index, RowWriter writes, LedgerStore ledger) {
+        this.index = index;
+        this.writes = writes;
+        this.ledger = ledger;
+    }
+
+    /** Indexes the next lower block. */
+    void put(Block block) {
+        List<Transaction> transactions = block.transactions();
+        for (int at = 0; at < transactions.size(); at++) {
+            index.put(writes, block, at, Optional.empty());
+            Transaction transaction = transactions.get(at);
+            Spender spender =
+                    new Spender(new TransactionLocation(block.height(), at), transaction::txid);
+            transaction.spends().forEach(outpoint -> spenders.put(outpoint, spender));
+        }
+        putOutputs(block);
+    }
+
+    /** Indexes the outputs of a block whose transactions, and those of all higher blocks, are indexed. */
+    void putOutputs(Block block) {
+        for (int at = 0; at < block.transactions().size(); at++) {
+            Transaction transaction = block.transactions().get(at);
+            TransactionLocation location = new TransactionLocation(block.height(), at);
+            for (TxOutput output : transaction.outputs()) {
+                index.putHistory(writes, output.scriptPubkey(), location, transaction::txid);
+            }
+            Utxo.createdBy(transaction).forEach(this::putSpending);
+        }
+    }
+
+    /** Writes the undo data last, because several blocks of the batch may add to the same row. */
+    void finish() {
+        undo.forEach((height, spent) ->
+                writes.put(
+                        Column.UNDO, StoreCodec.key(height), LedgerCodec.undo(List.copyOf(spent))));
+    }
+
+    private void putSpending(Utxo created) {
+        spender(created.outpoint())
+                .ifPresent(spender -> {
+                    index.putHistory(
+                            writes, created.scriptPubkey(), spender.location(), spender.txid());
+                    undo.computeIfAbsent(
+                                    spender.location().height(),
+                                    height -> new LinkedHashSet<>(ledger.spentBy(height)))
+                            .add(created);
+                });
+    }
+
+    private Optional<Spender> spender(OutPoint outpoint) {
+        Supplier<Hash> stored = () -> ledger.confirmed(outpoint).orElseThrow().txid();
+        return Optional.ofNullable(spenders.get(outpoint))
+                .or(() -> ledger.spender(outpoint).map(location -> new Spender(location, stored)));
+    }
+}

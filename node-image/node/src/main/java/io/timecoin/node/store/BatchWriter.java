@@ -1,0 +1,237 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.UtxoAccumulator;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.evidence.Evidence;
+import io.timecoin.node.masternode.MembershipCodec;
+import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.store.codec.JournalEntry;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.table.BlockHashIndex;
+import io.timecoin.node.store.table.ReportedPaymentTable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds the atomic write batch for one event loop tick, or for a restore from a snapshot. */
+public final class BatchWriter {
+    private final Database database;
+    private final RowWriter writes;
+    private final ChainStore store;
+    private final JournalWriter journal;
+    private final boolean hasJournal;
+    private final TransactionIndex index;
+    private final List<Write.Commit> commits = new ArrayList<>();
+    private final List<CertifiedBlock> old = new ArrayList<>();
+    private Optional<Bytes> record = Optional.empty();
+    private Optional<Long> rebuildFor = Optional.empty();
+    private Optional<IndexBacklog.Entry> unindexed = Optional.empty();
+
+    /**
+     * Starts an empty batch.
+     *
+     * @param store the store before the write
+     */
+    public BatchWriter(
+            Path directory, Database database, RowWriter writes, ChainStore store, int format) {
+        this.database = database;
+        this.writes = writes;
+        this.store = store;
+        this.journal = store.writer().journalWrites(store, writes);
+        this.hasJournal = StorageFormats.hasJournal(format);
+        this.index = TransactionIndex.of(format, directory, database.rows());
+    }
+
+    /** Adds the writes, and returns the block whose indexing is deferred to the {@link IndexBacklog}. */
+    Optional<IndexBacklog.Entry> put(List<Write> batch) {
+        batch.forEach(this::put);
+        if (!hasJournal || unindexed.filter(IndexBacklog.Entry::isLarge).isEmpty()) {
+            putIndex();
+        }
+        unindexed.ifPresent(
+                entry -> writes.put(Column.META, IndexBacklog.KEY, entry.encodePages()));
+        if (hasJournal) {
+            journal.finish();
+        } else {
+            journal.evictAll();
+        }
+        record.ifPresent(image -> writes.put(Column.CONSENSUS, StoreFiles.RECORD, image));
+        if (!commits.isEmpty()) {
+            putHead(commits.getLast().after());
+        }
+        if (!commits.isEmpty() || !old.isEmpty()) {
+            List<CertifiedBlock> adjoining = contiguousBackfill();
+            putBackfilled(adjoining);
+            putHashes(commits.stream().map(Write.Commit::block).toList(), adjoining);
+        }
+        rebuildFor.ifPresent(height -> {
+            writes.delete(Column.META, ChainStore.INDEXED);
+            writes.put(Column.META, ChainStore.REBUILT_FOR, StoreCodec.key(height));
+        });
+        return unindexed;
+    }
+
+    /** Returns the backfilled blocks, or none if pruning since their request would leave a gap. */
+    private List<CertifiedBlock> contiguousBackfill() {
+        return old.isEmpty() || old.getFirst().height() >= store.lowest() - 1 ? old : List.of();
+    }
+
+    static <W extends Write> Optional<W> last(List<Write> batch, Class<W> kind) {
+        for (Write write : batch.reversed()) {
+            if (kind.isInstance(write)) {
+                return Optional.of(kind.cast(write));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void put(Write write) {
+        switch (write) {
+            case Write.Commit commit -> put(commit);
+            case Write.ReplaceCertificate(CommitCertificate certificate) -> put(certificate);
+            case Write.Lock(Transaction transaction, long lockedAt) ->
+                    journal.add(new JournalEntry.Locked(transaction, lockedAt));
+            case Write.Contest(OutPoint outpoint, long lockedAt) ->
+                    journal.add(new JournalEntry.Contested(outpoint, lockedAt));
+            case Write.SaveReported(var payment) -> ReportedPaymentTable.put(writes, payment);
+            case Write.DeleteReported(var txid, var awaited) ->
+                    ReportedPaymentTable.delete(writes, txid, awaited);
+            case Write.ClearReported() -> ReportedPaymentTable.clear(writes);
+            case Write.Abstain(long through) ->
+                    writes.put(Column.CONSENSUS, LedgerStore.ABSTAINS, StoreCodec.key(through));
+            case Write.Adopted(long set) ->
+                    writes.put(Column.META, LedgerStore.ADOPTED, StoreCodec.key(set));
+            case Write.SaveCertificate(FinalityCertificate proof) when hasJournal ->
+                    journal.addCertificate(proof);
+            case Write.SaveCertificate(FinalityCertificate proof) -> journal.putStandalone(proof);
+            case Write.SaveRecovery(RecoveryState state) -> put(state);
+            case Write.SaveEvidence(Evidence evidence) -> put(evidence);
+            case Write.SaveMissedSlots(long count) ->
+                    writes.put(Column.META, ChainStore.MISSED_SLOTS, StoreCodec.key(count));
+            case Write.SaveAbsences(var absences) ->
+                    writes.put(Column.META, ChainStore.ABSENCES, StoreCodec.ofAbsences(absences));
+            // Deferred: only the last of these applies, or all are written together.
+            case Write.SaveRecord(Bytes image) -> record = Optional.of(image);
+            case Write.SaveBackfilled kept -> old.add(kept.block());
+            case Write.Rebuild rebuild -> rebuildFor = Optional.of(rebuild.height());
+        }
+    }
+
+    private void put(RecoveryState state) {
+        writes.put(Column.CONSENSUS, LedgerStore.RECOVERY, state.toBytes());
+        StorageFormats.markRecovery(database, writes, !state.isNone());
+    }
+
+    private void putHashes(List<CertifiedBlock> above, List<CertifiedBlock> below) {
+        List<CertifiedBlock> added = Stream.concat(above.stream(), below.stream()).toList();
+        if (!added.isEmpty()) {
+            added.forEach(block -> BlockHashIndex.put(writes, block));
+            BlockHashIndex.putRange(
+                    writes,
+                    below.isEmpty()
+                            ? store.baseHeight()
+                            : Math.min(store.baseHeight(), below.getLast().height()),
+                    above.isEmpty() ? store.height() : above.getLast().height());
+        }
+    }
+
+    private void put(Write.Commit commit) {
+        commits.add(commit);
+        Block block = commit.block().block();
+        writes.put(Column.BLOCKS, StoreCodec.key(block.height()), Bincode.encode(block));
+        put(commit.block().certificate());
+        putIndex();
+        new CommitWriter(index, writes).putState(block, commit.changes(), commit.membership());
+        unindexed =
+                Optional.of(new IndexBacklog.Entry(block, commit.changes(), journal.decide(block)));
+    }
+
+    private void putIndex() {
+        unindexed.ifPresent(entry ->
+                new CommitWriter(index, writes)
+                        .putIndex(entry.block(), entry.changes(), entry.pages()));
+        unindexed = Optional.empty();
+    }
+
+    private void putHead(ChainState head) {
+        writes.put(Column.META, ChainStore.HEAD, StoreCodec.ofHead(head));
+        writes.put(Column.META, ChainStore.INDEXED, StoreCodec.key(head.height()));
+    }
+
+    private void putBackfilled(List<CertifiedBlock> blocks) {
+        BackfillIndexer effects = new BackfillIndexer(index, writes, store.ledger());
+        for (CertifiedBlock block : blocks) {
+            putBackfilled(block);
+            effects.put(block.block());
+            if (block.height() == 1) {
+                store.block(0).ifPresent(first -> effects.putOutputs(first.block()));
+            }
+        }
+        effects.finish();
+    }
+
+    /** Stores a backfilled block without UTXO changes. An existing, possibly fuller, certificate is kept. */
+    private void putBackfilled(CertifiedBlock block) {
+        Bytes key = StoreCodec.key(block.height());
+        writes.put(Column.BLOCKS, key, Bincode.encode(block.block()));
+        if (database.rows().get(Column.CERTIFICATES, key).isEmpty()) {
+            put(block.certificate());
+        }
+        writes.put(Column.META, ChainStore.PRUNED_BELOW, key);
+        if (block.height() < store.baseHeight()) {
+            writes.put(Column.META, ChainStore.BASE_HEIGHT, key);
+        }
+    }
+
+    /** Keeps one piece of evidence per masternode and kind; more would let an offender fill the disk. */
+    private void put(Evidence evidence) {
+        Bytes kind = Bytes.utf8(evidence.kind().name());
+        writes.put(Column.EVIDENCE, evidence.signer().bytes().concat(kind), evidence.toBytes());
+    }
+
+    private void put(CommitCertificate certificate) {
+        writes.put(
+                Column.CERTIFICATES,
+                StoreCodec.key(certificate.height()),
+                StoreCodec.ofCertificate(certificate));
+    }
+
+    /** Starts the store at a snapshot's block. The UTXO set after that block must already be written. */
+    public void startFromSnapshot(
+            CertifiedBlock first, SnapshotVerifier.VerifiedHead proven, UtxoAccumulator outputs) {
+        Block block = proven.block().block();
+        for (CertifiedBlock kept : List.of(first, proven.block())) {
+            writes.put(Column.BLOCKS, StoreCodec.key(kept.height()), Bincode.encode(kept.block()));
+            put(kept.certificate());
+            BlockHashIndex.put(writes, kept);
+            new CommitWriter(index, writes)
+                    .put(kept.block(), List.of(), Optional.empty(), Map.of());
+        }
+        Bytes height = StoreCodec.key(block.height());
+        ChainState head =
+                new ChainState(block.height(), block.hash(), block.header().timestamp(), outputs);
+        putHead(head);
+        writes.put(Column.META, ChainStore.MEMBERSHIP, MembershipCodec.write(proven.membership()));
+        for (long change : proven.changes()) {
+            writes.put(Column.CHANGES, StoreCodec.key(change), Bytes.EMPTY);
+        }
+        writes.put(Column.META, ChainStore.PRUNED_BELOW, height);
+        writes.put(Column.META, ChainStore.BASE_HEIGHT, height);
+        BlockHashIndex.putRange(writes, block.height(), block.height());
+    }
+}

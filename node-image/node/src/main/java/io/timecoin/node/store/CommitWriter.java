@@ -1,0 +1,106 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.masternode.MembershipCodec;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.RowWriter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes the effects of a committed block: UTXO changes, undo data, membership and index rows. */
+public final class CommitWriter {
+    private final TransactionIndex index;
+    private final RowWriter writes;
+
+    CommitWriter(TransactionIndex index, RowWriter writes) {
+        this.index = index;
+        this.writes = writes;
+    }
+
+    /**
+     * Adds the effects of a block.
+     *
+     * @param membership the membership after the block, if the block changes it
+     * @param pages the certificate page of each of its transactions
+     */
+    void put(
+            Block block,
+            List<UtxoChange> changes,
+            Optional<Membership> membership,
+            Map<Hash, Long> pages) {
+        putState(block, changes, membership);
+        putIndex(block, changes, pages);
+    }
+
+    /** The part of {@link #put} that the next block builds on. */
+    void putState(Block block, List<UtxoChange> changes, Optional<Membership> membership) {
+        List<Utxo> spent = new ArrayList<>();
+        for (UtxoChange change : changes) {
+            putOutput(writes, change);
+            if (change instanceof UtxoChange.Spent(Utxo utxo)) {
+                spent.add(utxo);
+            }
+        }
+        if (!spent.isEmpty()) {
+            writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
+        }
+        if (membership.isPresent()) {
+            writes.put(Column.META, ChainStore.MEMBERSHIP, MembershipCodec.write(membership.get()));
+            writes.put(Column.CHANGES, StoreCodec.key(block.height()), Bytes.EMPTY);
+        }
+    }
+
+    /** The rest of {@link #put}: the owner, location, spender and history indexes. */
+    void putIndex(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
+        Map<OutPoint, Utxo> spent = new HashMap<>();
+        for (UtxoChange change : changes) {
+            putOwner(writes, change);
+            if (change instanceof UtxoChange.Spent(Utxo utxo)) {
+                spent.put(utxo.outpoint(), utxo);
+            }
+        }
+        for (int at = 0; at < block.transactions().size(); at++) {
+            Hash txid = block.transactions().get(at).txid();
+            index.putWithHistory(writes, block, at, spent, Optional.ofNullable(pages.get(txid)));
+        }
+    }
+
+    /** Adds only UTXOs and their owner rows, for outputs whose blocks are unknown. */
+    public static void create(RowWriter writes, List<Utxo> outputs) {
+        for (Utxo output : outputs) {
+            UtxoChange change = new UtxoChange.Created(output);
+            putOutput(writes, change);
+            putOwner(writes, change);
+        }
+    }
+
+    private static void putOutput(RowWriter writes, UtxoChange change) {
+        Bytes outpoint = Bincode.encode(change.utxo().outpoint());
+        switch (change) {
+            case UtxoChange.Created(Utxo utxo) ->
+                    writes.put(Column.UTXOS, outpoint, Bincode.encode(utxo));
+            case UtxoChange.Spent _ -> writes.delete(Column.UTXOS, outpoint);
+        }
+    }
+
+    private static void putOwner(RowWriter writes, UtxoChange change) {
+        Utxo utxo = change.utxo();
+        Bytes owner = LedgerCodec.ownerKey(utxo.scriptPubkey(), Bincode.encode(utxo.outpoint()));
+        switch (change) {
+            case UtxoChange.Created _ -> writes.put(Column.OWNERS, owner, Bytes.EMPTY);
+            case UtxoChange.Spent _ -> writes.delete(Column.OWNERS, owner);
+        }
+    }
+}

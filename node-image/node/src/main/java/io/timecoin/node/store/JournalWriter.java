@@ -1,0 +1,204 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.codec.CertificatePage;
+import io.timecoin.node.store.codec.JournalCodec;
+import io.timecoin.node.store.codec.JournalEntry;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.table.CertificatePageTable;
+import io.timecoin.node.store.table.RowNumbers;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * Applies one atomic write to the {@link Journal}: adds a row, seals certificates into pages, deletes the rows that
+ * blocks have decided, and evicts payments that stay undecided to individual rows.
+ */
+public final class JournalWriter {
+    /** Age in blocks at which a payment is evicted. The mempool holds two blocks' worth of payments. */
+    static final int MAX_AGE = 4;
+
+    /** Transaction bytes above which the oldest are evicted: three full blocks. */
+    static final long MAX_BYTES = 12_000_000;
+
+    /** Certificates in one write that get a page at once, saving a rewrite. Fewer would share too few signatures. */
+    static final int MIN_DIRECT_PAGE = 32;
+
+    private final Journal journal;
+    private final CertificatePageTable pages;
+    private final RowReader rows;
+    private final RowWriter writes;
+    private final long row;
+    private long awaited;
+    private final List<JournalEntry> entries = new ArrayList<>();
+    private final SequencedMap<Hash, FinalityCertificate> certified = new LinkedHashMap<>();
+
+    /** The certificates of this write's pages, which cannot be read back yet. */
+    private final Map<Hash, FinalityCertificate> sealed = new HashMap<>();
+
+    /** Starts a write; {@code awaited} is the height of the next block before the write. */
+    JournalWriter(
+            Journal journal,
+            CertificatePageTable pages,
+            RowReader rows,
+            RowWriter writes,
+            long awaited) {
+        this.journal = journal;
+        this.pages = pages;
+        this.rows = rows;
+        this.writes = writes;
+        this.awaited = awaited;
+        this.row = RowNumbers.after(journal.lastRow(), awaited);
+    }
+
+    void add(JournalEntry entry) {
+        journal.apply(entry, row);
+        entries.add(entry);
+    }
+
+    void addCertificate(FinalityCertificate certificate) {
+        certified.putLast(certificate.txid(), certificate);
+    }
+
+    /**
+     * Releases the locks and transactions that a block decides.
+     *
+     * @return the page with the certificate of each transaction that has one
+     */
+    Map<Hash, Long> decide(Block block) {
+        seal(1);
+        awaited = block.height() + 1;
+        List<Hash> txids = block.transactions().stream().map(Transaction::txid).toList();
+        List<OutPoint> spent =
+                block.transactions().stream()
+                        .flatMap(transaction -> transaction.spends().stream())
+                        .toList();
+        Map<Hash, Long> pageOf = new HashMap<>();
+        txids.forEach(txid -> journal.page(txid).ifPresent(page -> pageOf.put(txid, page)));
+        if (!spent.isEmpty()) {
+            releaseEvicted(txids, spent);
+            deleteIfPresent(Column.FINALITY, pageOf.keySet());
+            add(new JournalEntry.Decided(txids, spent));
+        }
+        return pageOf;
+    }
+
+    private void releaseEvicted(List<Hash> txids, List<OutPoint> spent) {
+        List<Bytes> keys =
+                rows.isKnownEmpty(Column.LOCKS)
+                        ? List.of()
+                        : spent.stream().map(Bincode::encode).toList();
+        for (Database.Row lock : rows.getAll(Column.LOCKS, keys)) {
+            writes.delete(Column.LOCKS, lock.key());
+            writes.delete(Column.PENDING, LedgerCodec.toLock(lock.value()).txid().bytes());
+        }
+        deleteIfPresent(Column.PENDING, txids);
+    }
+
+    /** Deletes only existing rows: they are rare, and a lookup costs less than a delete. */
+    private void deleteIfPresent(Column column, Collection<Hash> txids) {
+        if (!rows.isKnownEmpty(column)) {
+            rows.getAll(column, txids.stream().map(Hash::bytes).toList())
+                    .forEach(row -> writes.delete(column, row.key()));
+        }
+    }
+
+    /** Fills pages while at least this many certificates are unsealed. */
+    private void seal(int least) {
+        List<FinalityCertificate> kept = List.copyOf(certified.values());
+        certified.clear();
+        for (int from = 0; from < kept.size(); from += CertificatePage.CAPACITY) {
+            List<FinalityCertificate> window =
+                    kept.subList(from, Math.min(from + CertificatePage.CAPACITY, kept.size()));
+            if (window.size() >= MIN_DIRECT_PAGE) {
+                seal(window);
+            } else {
+                add(new JournalEntry.Certified(window));
+            }
+        }
+        while (journal.unsealedCount() >= least) {
+            seal(journal.unsealed(CertificatePage.CAPACITY));
+        }
+    }
+
+    private void seal(List<FinalityCertificate> page) {
+        page.forEach(certificate -> sealed.put(certificate.txid(), certificate));
+        add(
+                new JournalEntry.Sealed(
+                        pages.add(writes, awaited, page),
+                        page.stream().map(FinalityCertificate::txid).toList()));
+    }
+
+    /** Completes the write. */
+    void finish() {
+        seal(CertificatePage.CAPACITY);
+        if (!entries.isEmpty()) {
+            writes.put(Column.JOURNAL, StoreCodec.key(row), JournalCodec.encode(entries));
+        }
+        evictBelow(RowNumbers.first(awaited - MAX_AGE));
+        while (journal.transactionBytes() > MAX_BYTES) {
+            evictBelow(journal.oldestRow() + 1);
+        }
+        long deletedBelow = journal.trim();
+        if (journal.oldestRow() > deletedBelow) {
+            // Overlapping range deletes would cost RocksDB quadratic time.
+            writes.deleteRange(
+                    Column.JOURNAL,
+                    StoreCodec.key(deletedBelow),
+                    StoreCodec.key(journal.oldestRow()));
+        }
+    }
+
+    /** Completes the write by moving everything to individual rows, as format 1 requires. */
+    void evictAll() {
+        evictBelow(Long.MAX_VALUE);
+    }
+
+    private void evictBelow(long oldest) {
+        if (journal.oldestRow() >= oldest) {
+            return;
+        }
+        Journal.Evicted evicted = journal.evictBelow(oldest);
+        StoreFiles.putSigningState(writes, evicted.signingState());
+        evicted.certificates().values().forEach(this::putStandalone);
+        evicted.pages()
+                .forEach((txid, page) ->
+                        Optional.ofNullable(sealed.get(txid))
+                                .or(() -> pages.find(page, txid))
+                                .ifPresent(this::putStandalone));
+    }
+
+    /** Stores a certificate in its own row. */
+    void putStandalone(FinalityCertificate certificate) {
+        writes.put(Column.FINALITY, certificate.txid().bytes(), certificate.toBytes());
+    }
+
+    /** Evicts the whole journal of a database that nothing else is using. */
+    public static void empty(Path directory, Database database) {
+        RowReader rows = database.rows();
+        Journal journal = Journal.read(directory, rows);
+        CertificatePageTable pages = new CertificatePageTable(directory, rows);
+        database.write(writes -> {
+            new JournalWriter(journal, pages, rows, writes, 0).evictAll();
+            writes.deleteRange(Column.JOURNAL, StoreCodec.key(0), StoreCodec.key(Long.MAX_VALUE));
+        });
+    }
+}

@@ -1,0 +1,106 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowWriter;
+import io.timecoin.node.store.table.RowNumbers;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Deletes old blocks with their index rows, undo data and finality certificates. Besides commit certificates, only the
+ * UTXO set grows: a transaction with an unspent output keeps its location, to compute confirmations.
+ */
+final class Pruner {
+    /** A step ends with the block in which it reaches this many transactions, after about 20 ms. */
+    private static final int STEP = 1_000;
+
+    private final ChainStore store;
+    private final Database database;
+    private final CompactIndex index;
+    private final LedgerStore ledger;
+
+    Pruner(Path directory, Database database, ChainStore store) {
+        this.store = store;
+        this.database = database;
+        this.index = new CompactIndex(directory, database.rows());
+        this.ledger = store.ledger();
+    }
+
+    /** Deletes the lowest blocks below the limit in one atomic write. */
+    void step(long limit) {
+        boolean prunesIndex = StorageFormats.hasJournal(store.format());
+        database.write(writes -> {
+            long from = store.lowest();
+            long height = from;
+            for (int transactions = 0; height < limit && transactions < STEP; height++) {
+                Block block = store.checkedBlock(height).block();
+                writes.delete(Column.BLOCKS, StoreCodec.key(height));
+                // Release 1.0.0 serves history from these rows; the migration drops them.
+                if (prunesIndex) {
+                    deleteRows(writes, block);
+                }
+                transactions += block.transactions().size();
+            }
+            deleteDecided(writes, ledger);
+            deletePages(writes, from, height);
+            writes.put(Column.META, ChainStore.PRUNED_BELOW, StoreCodec.key(height));
+        });
+    }
+
+    private void deleteRows(RowWriter writes, Block block) {
+        Map<OutPoint, Utxo> spent = ledger.spentOutputs(block.height());
+        Set<Hash> forgotten = new HashSet<>();
+        for (int at = 0; at < block.transactions().size(); at++) {
+            index.deleteEffects(writes, block, at, spent);
+            forgotten.add(block.transactions().get(at).txid());
+        }
+        database.rows()
+                .getAll(Column.FINALITY, forgotten.stream().map(Hash::bytes).toList())
+                .forEach(row -> writes.delete(Column.FINALITY, row.key()));
+        writes.delete(Column.UNDO, StoreCodec.key(block.height()));
+        block.transactions().stream()
+                .flatMap(transaction -> transaction.spends().stream())
+                .map(OutPoint::txid)
+                .filter(parent ->
+                        index.location(parent)
+                                .filter(location -> location.height() > 0)
+                                .isPresent())
+                .forEach(forgotten::add);
+        forgotten.stream()
+                .filter(txid -> !ledger.hasUnspent(txid))
+                .forEach(txid -> index.deleteLocation(writes, txid));
+    }
+
+    /**
+     * Deletes pending transactions that lost to a block after their lock was contested or replaced. Only the index
+     * shows that they are decided; without it they would reappear in lock reports.
+     */
+    static void deleteDecided(RowWriter writes, LedgerStore money) {
+        money.evicted()
+                .filter(transaction -> transaction.spends().stream().anyMatch(money::isSpent))
+                .forEach(transaction -> writes.delete(Column.PENDING, transaction.txid().bytes()));
+    }
+
+    /** Deletes pages with a lag, because a page also serves the few blocks after its own height. */
+    private void deletePages(RowWriter writes, long from, long below) {
+        for (long height = from; height < below; height++) {
+            long first = RowNumbers.first(height - JournalWriter.MAX_AGE);
+            long end = RowNumbers.first(height - JournalWriter.MAX_AGE + 1);
+            database.rows()
+                    .keys(
+                            Column.APPROVALS,
+                            StoreCodec.key(first),
+                            StoreCodec.key(end),
+                            Integer.MAX_VALUE)
+                    .forEach(page -> writes.delete(Column.APPROVALS, page));
+        }
+    }
+}

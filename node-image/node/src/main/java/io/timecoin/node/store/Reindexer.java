@@ -1,0 +1,150 @@
+package io.timecoin.node.store;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.TransactionEffects;
+import io.timecoin.node.chain.UtxoAccumulator;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.chain.UtxoOverlay;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.store.codec.CertificatePage;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.error.StoreException;
+import io.timecoin.node.store.table.BlockHashIndex;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Rebuilds all state derived from the blocks, including the membership, and checks the UTXO digest after each block
+ * against its certificate (consensus.md, Faults). State is never taken from any other source.
+ */
+final class Reindexer {
+    /** Blocks per write batch. */
+    private static final int BATCH_BLOCKS = 200;
+
+    /** Transaction bytes that end a batch early: with their outputs they take about ten times as much heap. */
+    private static final long BATCH_BYTES = 1L << 20;
+
+    /** Certificate pages per read, up to a megabyte each. */
+    private static final int PAGES = 16;
+
+    private final Path directory;
+    private final Database database;
+    private final ChainStore store;
+    private final UtxoOverlay unspent;
+    private final Genesis genesis;
+    private UtxoAccumulator accumulator = UtxoAccumulator.EMPTY;
+    private Membership membership;
+
+    /** A replayed block, with the new membership if the block changes it. */
+    private record Step(Block block, List<UtxoChange> changes, Optional<Membership> membership) {}
+
+    Reindexer(Path directory, Database database, ChainStore store, Genesis genesis) {
+        this.directory = directory;
+        this.database = database;
+        this.store = store;
+        this.genesis = genesis;
+        this.membership = Membership.genesis(genesis.memberSet());
+        this.unspent = new UtxoOverlay(store.ledger());
+    }
+
+    /** Replays all blocks up to the head. The derived data is marked as incomplete until that has finished. */
+    void run(ChainState head) {
+        database.write(writes -> {
+            writes.delete(Column.META, ChainStore.INDEXED);
+            writes.delete(Column.META, IndexBacklog.KEY);
+            BlockHashIndex.invalidate(writes);
+        });
+        Column.derived().forEach(database::clear);
+        database.write(writes -> writes.delete(Column.META, ChainStore.MEMBERSHIP));
+        List<Step> steps = new ArrayList<>();
+        long bytes = 0;
+        for (long height = 0; height <= head.height(); height++) {
+            steps.add(apply(store.checkedBlock(height)));
+            bytes += steps.getLast().block().transactions().stream().mapToLong(Bincode::size).sum();
+            if (steps.size() == BATCH_BLOCKS || bytes >= BATCH_BYTES || height == head.height()) {
+                write(steps);
+                steps.clear();
+                bytes = 0;
+            }
+        }
+        database.rows().pages(Column.APPROVALS, PAGES).forEach(this::linkCertificates);
+        ChainState rebuilt =
+                new ChainState(head.height(), head.hash(), head.timestamp(), accumulator);
+        database.write(writes -> {
+            writes.put(Column.META, ChainStore.HEAD, StoreCodec.ofHead(rebuilt));
+            writes.put(Column.META, ChainStore.INDEXED, StoreCodec.key(head.height()));
+        });
+    }
+
+    /** Links the new index to the certificate pages, which cannot be derived from blocks and were kept. */
+    private void linkCertificates(List<Database.Row> pages) {
+        CompactIndex index = new CompactIndex(directory, database.rows());
+        database.write(writes -> {
+            for (Database.Row page : pages) {
+                Optional<Long> number = Optional.of(StoreCodec.toHeight(page.key()));
+                List<Hash> txids =
+                        StoreCodec.decode(
+                                directory,
+                                () -> "page " + page.key() + " of certificates",
+                                page.value(),
+                                CertificatePage::txids);
+                for (Hash txid : txids) {
+                    index.location(txid)
+                            .ifPresent(
+                                    location -> index.putLocation(writes, txid, location, number));
+                }
+            }
+        });
+    }
+
+    private Step apply(CertifiedBlock certified) {
+        Block block = certified.block();
+        List<UtxoChange> changes =
+                TransactionEffects.of(block, unspent)
+                        .orElseThrow(() ->
+                                StoreException.corrupt(
+                                        directory,
+                                        "block "
+                                                + block.height()
+                                                + " spends an output that does not exist"));
+        unspent.apply(changes);
+        accumulator = accumulator.apply(changes);
+        Hash expected = certified.certificate().utxo();
+        if (!accumulator.digest().equals(expected)) {
+            throw StoreException.corrupt(
+                    directory,
+                    "after block %d the outputs are %s and its certificate says %s"
+                            .formatted(block.height(), accumulator.digest(), expected));
+        }
+        return new Step(block, changes, membershipAfter(block));
+    }
+
+    private Optional<Membership> membershipAfter(Block block) {
+        Membership before = membership;
+        membership = before.after(block, genesis.type(), genesis.admission());
+        return Optional.of(membership).filter(after -> !after.equals(before));
+    }
+
+    private void write(List<Step> steps) {
+        database.write(writes -> {
+            CommitWriter commits =
+                    new CommitWriter(
+                            TransactionIndex.of(store.format(), directory, database.rows()),
+                            writes);
+            for (Step step : steps) {
+                commits.put(step.block(), step.changes(), step.membership(), Map.of());
+            }
+        });
+        unspent.clear();
+    }
+}

@@ -1,0 +1,187 @@
+package io.timecoin.node.store.backup;
+
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.StoreFiles;
+import io.timecoin.node.store.StoreIdentity;
+import io.timecoin.node.store.db.DirectoryLock;
+import io.timecoin.node.store.error.StoreException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Manages a directory of {@link Backup}s, named by time ({@code 2026-11-01T030000Z}) and ordered by height. */
+public record Archive(Path directory) {
+    private static final Logger LOG = LoggerFactory.getLogger("store");
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+    private static final Pattern NAME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d{6}Z");
+
+    /** Holds a backup while it is written or deleted, so that every timestamped directory is complete. */
+    private static final String UNFINISHED = "unfinished";
+
+    /** Subdirectory for backups with blocks that a rewind dropped. A restore never selects one automatically. */
+    private static final String DROPPED = "dropped";
+
+    /**
+     * Backs up a data directory, then moves backups of a dropped branch aside and deletes the oldest ones.
+     *
+     * @param keep how many backups to retain, including the new one
+     * @return the directory of the new backup
+     */
+    public Path add(Path data, StoreIdentity identity, Instant now, int keep) {
+        try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
+            Hash genesis = identity.genesis().hash();
+            List<ArchivedBackup> earlier = readable(directory, genesis);
+            StoreFiles.deleteTree(directory.resolve(UNFINISHED));
+            Backup.create(data, directory.resolve(UNFINISHED), identity);
+            ArchivedBackup made =
+                    ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, unusedName(now)));
+            int kept = 1;
+            for (ArchivedBackup backup : earlier) {
+                if (backup.conflictsWith(made)) {
+                    moveToDropped(backup);
+                } else if (kept < keep) {
+                    kept++;
+                } else {
+                    delete(backup);
+                }
+            }
+            pruneDropped(readable(directory.resolve(DROPPED), genesis), keep - kept + 1);
+            return made.directory();
+        } catch (IOException e) {
+            throw StoreException.ofFileError(directory, e);
+        }
+    }
+
+    /** Returns an unused name; a clock that was set back may repeat one. */
+    private String unusedName(Instant now) {
+        return Stream.iterate(now, time -> time.plusSeconds(1))
+                .map(TIME::format)
+                .filter(name -> !Files.exists(directory.resolve(name)))
+                .filter(name -> !Files.exists(directory.resolve(DROPPED).resolve(name)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void moveToDropped(ArchivedBackup backup) throws IOException {
+        Path dropped = Files.createDirectories(directory.resolve(DROPPED));
+        Files.move(backup.directory(), dropped.resolve(backup.directory().getFileName()));
+        LOG.warn(
+                "{} has blocks that the network has dropped; moved it to {}",
+                backup.directory(),
+                dropped);
+    }
+
+    /** Frees space for new backups. Deletes a backup only if a newer one contains all its blocks. */
+    private void pruneDropped(List<ArchivedBackup> dropped, int room) throws IOException {
+        for (int index = dropped.size() - 1; index >= room; index--) {
+            ArchivedBackup backup = dropped.get(index);
+            if (dropped.subList(0, index).stream()
+                    .anyMatch(newer -> !newer.conflictsWith(backup))) {
+                delete(backup);
+            }
+        }
+    }
+
+    private void delete(ArchivedBackup backup) throws IOException {
+        StoreFiles.deleteTree(Files.move(backup.directory(), directory.resolve(UNFINISHED)));
+    }
+
+    /** Lists a chain's backups, newest first. Skips unreadable ones, so that they cannot block a new backup. */
+    private static List<ArchivedBackup> readable(Path directory, Hash genesis) {
+        List<ArchivedBackup> backups = new ArrayList<>();
+        for (Path entry : timestampedEntries(directory)) {
+            try {
+                backups.add(ArchivedBackup.read(entry));
+            } catch (StoreException e) {
+                LOG.warn("delete the backup {}, which cannot be read: {}", entry, e.getMessage());
+            }
+        }
+        return newestFirst(backups.stream(), genesis);
+    }
+
+    /** Deletes the chain in the data directory of an archive's mirror node, and keeps its key. */
+    public static void discardMirror(Path data) {
+        try (DirectoryLock _ = DirectoryLock.acquire(data)) {
+            StoreFiles.discard(data);
+        }
+    }
+
+    /**
+     * Returns the directory if it is a backup, or else the chain's newest backup in it or its nested archives.
+     *
+     * @throws StoreException if there is none, one is damaged, or two conflict; it never falls back to an older one
+     */
+    public static Path findBackup(Path directory, Hash genesis) {
+        if (StoreFiles.exists(directory)) {
+            return directory;
+        }
+        Stream<Path> archives =
+                Stream.concat(
+                        Stream.of(directory),
+                        entries(directory).stream().filter(entry -> !entry.endsWith(DROPPED)));
+        List<ArchivedBackup> backups =
+                newestFirst(
+                        archives.flatMap(archive -> timestampedEntries(archive).stream())
+                                .map(entry -> candidate(directory, entry)),
+                        genesis);
+        if (backups.isEmpty()) {
+            throw StoreException.noBackup(directory, genesis.toHex());
+        }
+        ArchivedBackup newest = backups.getFirst();
+        for (ArchivedBackup other : backups) {
+            if (newest.conflictsWith(other)) {
+                throw StoreException.noNewestBackup(
+                        directory,
+                        "%s and %s are on different branches, as after a rewind"
+                                .formatted(newest.directory(), other.directory()));
+            }
+        }
+        return newest.directory();
+    }
+
+    private static ArchivedBackup candidate(Path directory, Path entry) {
+        try {
+            return ArchivedBackup.read(entry);
+        } catch (StoreException e) {
+            throw e.reason() == StoreException.Reason.CORRUPT
+                    ? StoreException.noNewestBackup(directory, entry + " is damaged")
+                    : e;
+        }
+    }
+
+    private static List<ArchivedBackup> newestFirst(Stream<ArchivedBackup> backups, Hash genesis) {
+        return backups.filter(backup -> backup.genesis().equals(genesis))
+                .sorted(ArchivedBackup.NEWEST_FIRST)
+                .toList();
+    }
+
+    private static List<Path> timestampedEntries(Path archive) {
+        return entries(archive).stream()
+                .filter(entry -> NAME.matcher(entry.getFileName().toString()).matches())
+                .toList();
+    }
+
+    /** Lists a directory; empty for a file or an unreadable directory, such as a volume's {@code lost+found}. */
+    private static List<Path> entries(Path directory) {
+        if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.toList();
+        } catch (IOException e) {
+            throw StoreException.ofFileError(directory, e);
+        }
+    }
+}

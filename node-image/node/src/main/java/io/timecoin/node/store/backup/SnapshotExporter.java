@@ -1,0 +1,111 @@
+package io.timecoin.node.store.backup;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.chain.UtxoAccumulator;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.ParallelAccumulator;
+import io.timecoin.node.store.codec.SnapshotFile;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.error.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.DoubleConsumer;
+
+/** Writes the UTXO set after one block, with its proof, from a store that does not change meanwhile. */
+final class SnapshotExporter {
+    private final Path directory;
+    private final Genesis genesis;
+    private final ChainStore store;
+    private final CertifiedBlock head;
+    private final HistoricalUtxoSet outputs;
+
+    /** Prepares the export of the UTXO set after the block at this height. */
+    SnapshotExporter(Path directory, Genesis genesis, ChainStore store, long height) {
+        this.directory = directory;
+        this.genesis = genesis;
+        this.store = store;
+        this.head =
+                store.block(height)
+                        .filter(_ -> height > 0)
+                        .orElseThrow(() ->
+                                StoreException.noSuchHeight(
+                                        directory, height, "its block is not stored"));
+        this.outputs = new HistoricalUtxoSet(directory, store, height);
+    }
+
+    /** Writes the snapshot in verification order, and checks the UTXO set against the certificate. */
+    long writeTo(SnapshotFile.Out out, DoubleConsumer progress) throws IOException {
+        out.writeRecord(genesis.hash().bytes());
+        write(out, head);
+        writeChanges(out);
+        writeHeaders(out);
+        return writeOutputs(out, progress);
+    }
+
+    private static void write(SnapshotFile.Out out, CertifiedBlock block) throws IOException {
+        out.writeRecord(Bincode.encode(block.block()));
+        out.writeRecord(StoreCodec.ofCertificate(block.certificate()));
+    }
+
+    /** Writes the blocks that changed the membership, from which a reader derives the voters since genesis. */
+    private void writeChanges(SnapshotFile.Out out) throws IOException {
+        boolean recovered =
+                store.load().membership().filter(members -> members.number() > 0).isPresent();
+        if (genesis.admission() != AdmissionRule.CLOSED || recovered) {
+            if (store.lowest() > 1) {
+                throw StoreException.noSuchHeight(
+                        directory,
+                        head.height(),
+                        "the membership of this network can change, and the blocks below %d that prove it are missing"
+                                .formatted(store.lowest()));
+            }
+            for (long height : store.membershipChanges(0, Integer.MAX_VALUE)) {
+                if (height < head.height()) {
+                    write(out, at(height));
+                }
+            }
+        }
+        out.end();
+    }
+
+    /** Writes the headers from the one below the head down to the lowest stored block. */
+    private void writeHeaders(SnapshotFile.Out out) throws IOException {
+        for (long height = head.height() - 1; height >= store.lowest(); height--) {
+            out.writeRecord(Bincode.encode(at(height).block().header()));
+        }
+        out.end();
+    }
+
+    private long writeOutputs(SnapshotFile.Out out, DoubleConsumer progress) throws IOException {
+        long count = 0;
+        UtxoAccumulator sum = UtxoAccumulator.EMPTY;
+        for (List<Utxo> page = outputs.next(); !page.isEmpty(); page = outputs.next()) {
+            sum = sum.plus(ParallelAccumulator.of(page));
+            for (Utxo output : page) {
+                out.writeRecord(Bincode.encode(output));
+                count++;
+            }
+            progress.accept(HistoricalUtxoSet.fractionBefore(page.getLast()));
+        }
+        out.end();
+        out.writeNumber(count);
+        if (!sum.digest().equals(head.certificate().utxo())) {
+            throw StoreException.corrupt(
+                    directory,
+                    "the outputs after block %d do not match its certificate"
+                            .formatted(head.height()));
+        }
+        return count;
+    }
+
+    private CertifiedBlock at(long height) {
+        return store.block(height)
+                .orElseThrow(
+                        () -> StoreException.corrupt(directory, "block " + height + " is missing"));
+    }
+}

@@ -1,0 +1,75 @@
+package io.timecoin.node.store.codec;
+
+import io.timecoin.node.certificate.finality.FinalityCertificate;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BincodeReader;
+import io.timecoin.node.chain.BincodeWriter;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import java.util.List;
+
+/** Encodes and decodes a journal row: a list of entries, each preceded by a type byte. */
+public final class JournalCodec {
+    private static final int LOCKED = 0;
+    private static final int CONTESTED = 1;
+    private static final int CERTIFIED = 2;
+    private static final int SEALED = 3;
+    private static final int DECIDED = 4;
+
+    private JournalCodec() {}
+
+    public static Bytes encode(List<JournalEntry> entries) {
+        BincodeWriter out = new BincodeWriter();
+        return out.list(entries, entry -> write(out, entry)).toBytes();
+    }
+
+    private static void write(BincodeWriter out, JournalEntry entry) {
+        switch (entry) {
+            case JournalEntry.Locked(Transaction transaction, long lockedAt) ->
+                    out.u8(LOCKED).bytes(Bincode.encode(transaction)).u64(lockedAt);
+            case JournalEntry.Contested(OutPoint outpoint, long lockedAt) ->
+                    write(out.u8(CONTESTED), outpoint).u64(lockedAt);
+            case JournalEntry.Certified(List<FinalityCertificate> certificates) ->
+                    out.u8(CERTIFIED).bytes(CertificatePage.encode(certificates));
+            case JournalEntry.Sealed(long page, List<Hash> txids) ->
+                    out.u8(SEALED).u64(page).list(txids, txid -> out.raw(txid.bytes()));
+            case JournalEntry.Decided(List<Hash> txids, List<OutPoint> spent) ->
+                    out.u8(DECIDED)
+                            .list(txids, txid -> out.raw(txid.bytes()))
+                            .list(spent, outpoint -> write(out, outpoint));
+        }
+    }
+
+    private static BincodeWriter write(BincodeWriter out, OutPoint outpoint) {
+        return out.raw(outpoint.txid().bytes()).u32(outpoint.vout());
+    }
+
+    /** Decodes a row; throws {@link IllegalArgumentException} if it is malformed. */
+    public static List<JournalEntry> decode(Bytes image) {
+        BincodeReader in = new BincodeReader(image);
+        List<JournalEntry> entries = in.list(Long.BYTES, () -> read(in));
+        in.end();
+        return entries;
+    }
+
+    private static JournalEntry read(BincodeReader in) {
+        int kind = in.u8();
+        return switch (kind) {
+            case LOCKED -> new JournalEntry.Locked(Bincode.decodeTransaction(in.bytes()), in.u64());
+            case CONTESTED -> new JournalEntry.Contested(outpoint(in), in.u64());
+            case CERTIFIED -> new JournalEntry.Certified(CertificatePage.decode(in.bytes()));
+            case SEALED -> new JournalEntry.Sealed(in.u64(), in.list(Hash.LENGTH, in::hash));
+            case DECIDED ->
+                    new JournalEntry.Decided(
+                            in.list(Hash.LENGTH, in::hash),
+                            in.list(Hash.LENGTH, () -> outpoint(in)));
+            default -> throw in.malformed("there is no entry of kind " + kind);
+        };
+    }
+
+    private static OutPoint outpoint(BincodeReader in) {
+        return new OutPoint(in.hash(), in.u32());
+    }
+}

@@ -1,0 +1,91 @@
+package io.timecoin.node.store.db;
+
+import io.timecoin.node.store.codec.CertificatePage;
+import io.timecoin.node.store.codec.JournalEntry;
+import io.timecoin.node.store.table.ReportedPaymentTable;
+import io.timecoin.node.store.table.RowNumbers;
+import java.util.List;
+
+/** Lists the store's RocksDB column families. Their names are stored on disk and never change meaning. */
+public enum Column {
+    /** Format, genesis, key and head. RocksDB always creates a family with this name. */
+    META("default"),
+    /** Height, big-endian so that keys sort by it, to the block in bincode. */
+    BLOCKS("blocks"),
+    /** Height, big-endian, to the commit certificate. */
+    CERTIFICATES("certificates"),
+    /** Outpoint in bincode to the UTXO in bincode. */
+    UTXOS("utxos"),
+    /** The key's signing state for the current height and for recoveries, and the end of its abstention. */
+    CONSENSUS("consensus"),
+    /** Length-prefixed script and outpoint, with no value: an owner's UTXOs. */
+    OWNERS("owners"),
+    /** Format 1: txid to the height and index in its block. */
+    TRANSACTIONS("transactions"),
+    /** Format 1: length-prefixed script, height and index to the txid: an owner's transaction history. */
+    HISTORY("history"),
+    /** Format 1: outpoint to the transaction that spent it, height and time. */
+    SPENT("spent"),
+    /** Height, big-endian, to the block's undo data: the outputs that it spent. */
+    UNDO("undo"),
+    /** Outpoint to the only transaction that this node approves for it, unless the journal has a newer lock. Kept until it is spent. */
+    LOCKS("locks"),
+    /** Txid to a transaction that this node has approved and that is neither in a block nor in the journal. */
+    PENDING("pending"),
+    /** {@link ReportedPaymentTable Payments} that lock reports name and that are not locked. Older versions ignore them. */
+    REPORTED("reported"),
+    /** Txid to a finality certificate that is neither in the journal nor found through {@link #PLACES}. */
+    FINALITY("finality"),
+    /** Heights, big-endian, of the blocks that changed the membership, with no value. */
+    CHANGES("membership-changes"),
+    /** Masternode key and kind of misbehaviour to the newest evidence of it. */
+    EVIDENCE("evidence"),
+    /** Hash of a block to its height, big-endian. */
+    HASHES("block-hashes"),
+    /** {@link RowNumbers Number} to the {@link JournalEntry entries} of one write. */
+    JOURNAL("journal"),
+    /** {@link RowNumbers Number} to a {@link CertificatePage}. */
+    APPROVALS("approvals"),
+    /** Txid prefix to the height, the index in the block, and the page with its certificate. */
+    PLACES("places"),
+    /** Txid prefix and output index to the height and index of the spending transaction. */
+    SPENDERS("spenders"),
+    /** Owner hash, height and index, with no value: an owner's transaction history. */
+    OWNER_HISTORY("owner-history");
+
+    private final String familyName;
+
+    Column(String familyName) {
+        this.familyName = familyName;
+    }
+
+    String familyName() {
+        return familyName;
+    }
+
+    /** Returns the columns that are derived from the blocks and can be rebuilt from them. */
+    public static List<Column> derived() {
+        return List.of(
+                UTXOS,
+                OWNERS,
+                TRANSACTIONS,
+                HISTORY,
+                SPENT,
+                UNDO,
+                CHANGES,
+                HASHES,
+                PLACES,
+                SPENDERS,
+                OWNER_HISTORY);
+    }
+
+    /** Returns the format 2 indexes that serve client queries for payments and outputs. */
+    static List<Column> indexes() {
+        return List.of(OWNERS, PLACES, SPENDERS, OWNER_HISTORY);
+    }
+
+    /** Returns the columns that, with the journal, hold the signing state. Resets and rebuilds must keep them. */
+    public static List<Column> signingStateColumns() {
+        return List.of(CONSENSUS, LOCKS, PENDING);
+    }
+}

@@ -1,0 +1,417 @@
+package io.timecoin.node.store.db;
+
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.store.error.StoreException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Wraps a RocksDB instance with the store's column families, and translates its errors to {@link StoreException}.
+ * Thread-safe. Calling a closed RocksDB crashes the process, so closing waits for running calls and later calls fail.
+ */
+public final class Database implements AutoCloseable {
+    /** Bytes per write batch when copying. */
+    private static final long COPY_BATCH_BYTES = 1L << 20;
+
+    private final Path directory;
+    private final DatabaseOptions options;
+    private final RocksDB rocks;
+    private final Map<String, ColumnFamilyHandle> families;
+    private final ReentrantReadWriteLock closing = new ReentrantReadWriteLock();
+    private final EvictedKeyFilter sparseKeys = new EvictedKeyFilter();
+    private final RowReader rows;
+    private boolean closed;
+
+    private Database(
+            Path directory,
+            DatabaseOptions options,
+            RocksDB rocks,
+            Map<String, ColumnFamilyHandle> families) {
+        this.directory = directory;
+        this.options = options;
+        this.rocks = rocks;
+        this.families = families;
+        this.rows = new RowReader(this, rocks, sparseKeys, options.reading());
+    }
+
+    /** Creates a database. The directory must not exist, but its parent must. */
+    public static Database create(Path directory) {
+        RocksDB.loadLibrary();
+        return open(directory, DatabaseOptions.toCreate(), RocksDB::open);
+    }
+
+    /**
+     * Creates a database for a bulk load, whose data is useless until complete: nothing is durable before {@link
+     * #finishBulkLoad}.
+     */
+    public static Database createForBulkLoad(Path directory) {
+        RocksDB.loadLibrary();
+        return open(directory, DatabaseOptions.toBulkLoad(), RocksDB::open);
+    }
+
+    /** Opens an existing database. Never replaces a damaged one with a new one. */
+    public static Database open(Path directory) {
+        RocksDB.loadLibrary();
+        requireLog(directory);
+        try {
+            return open(directory, DatabaseOptions.toWrite(), RocksDB::open);
+        } catch (StoreException refused) {
+            if (refused.reason() != StoreException.Reason.CORRUPT) {
+                throw refused;
+            }
+            return openTorn(directory, refused);
+        }
+    }
+
+    /** Opens the database without its last write if a crash tore it; that write was never acknowledged. */
+    private static Database openTorn(Path directory, StoreException refused) {
+        try {
+            TornLog log = TornLog.of(directory).orElseThrow(() -> refused);
+            log.truncate();
+            try {
+                return open(directory, DatabaseOptions.toWrite(), RocksDB::open);
+            } catch (StoreException e) {
+                log.restore();
+                throw e;
+            }
+        } catch (IOException e) {
+            throw StoreException.ofFileError(directory, e);
+        }
+    }
+
+    /**
+     * Requires a write-ahead log, which may hold the only copy of the latest writes. RocksDB always keeps one but
+     * treats a missing one as empty; it only detects missing older logs.
+     */
+    private static void requireLog(Path directory) {
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "*.log")) {
+            if (!logs.iterator().hasNext()) {
+                throw StoreException.corrupt(directory, "its log is missing");
+            }
+        } catch (NoSuchFileException e) {
+            throw StoreException.corrupt(directory, "it is missing", e);
+        } catch (IOException e) {
+            throw StoreException.ofFileError(directory, e);
+        }
+    }
+
+    /**
+     * Opens a read-only, point-in-time view while another process may be writing. Changes nothing on disk.
+     *
+     * <p>RocksDB reads the manifest first and the log second, and would miss rows flushed in between. The view is
+     * therefore accepted only if the manifest is unchanged afterwards. (Only the writer can create a RocksDB
+     * checkpoint: one from another process lacks the log's contents.)
+     *
+     * @return empty if the manifest changed; the caller should retry
+     */
+    public static Optional<Database> openForReading(Path directory) {
+        RocksDB.loadLibrary();
+        return openForReading(directory, RocksDB::openReadOnly);
+    }
+
+    static Optional<Database> openForReading(Path directory, Opener opening) {
+        requireLog(directory);
+        Optional<String> files = manifestVersion(directory);
+        Database database = open(directory, DatabaseOptions.toRead(), opening);
+        if (files.isPresent() && files.equals(manifestVersion(directory))) {
+            return Optional.of(database);
+        }
+        database.close();
+        return Optional.empty();
+    }
+
+    /** Returns the manifest's name and length, which grows with every change; empty while it is being replaced. */
+    private static Optional<String> manifestVersion(Path directory) {
+        try {
+            String list = Files.readString(directory.resolve("CURRENT")).strip();
+            return Optional.of(list + " " + Files.size(directory.resolve(list)));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw StoreException.ofFileError(directory, e);
+        }
+    }
+
+    /** One of RocksDB's open methods. */
+    interface Opener {
+        RocksDB open(
+                DBOptions options,
+                String directory,
+                List<ColumnFamilyDescriptor> families,
+                List<ColumnFamilyHandle> opened)
+                throws RocksDBException;
+    }
+
+    private static Database open(Path directory, DatabaseOptions options, Opener opening) {
+        List<String> families = new ArrayList<>();
+        List<ColumnFamilyHandle> handles = new ArrayList<>();
+        try {
+            families.addAll(options.families(existing(directory, options)));
+            if (families.isEmpty()) {
+                throw new RocksDBException("its list of files cannot be read");
+            }
+            RocksDB rocks =
+                    opening.open(
+                            options.database(),
+                            directory.toString(),
+                            families.stream().map(options::descriptor).toList(),
+                            handles);
+            Map<String, ColumnFamilyHandle> opened = new LinkedHashMap<>();
+            for (int i = 0; i < handles.size(); i++) {
+                opened.put(families.get(i), handles.get(i));
+            }
+            return new Database(directory, options, rocks, opened);
+        } catch (RocksDBException e) {
+            options.close();
+            throw StoreException.ofDatabaseError(directory, e);
+        }
+    }
+
+    /** Lists the database's column families, which after a rollback include those of a newer node version. */
+    private static List<String> existing(Path directory, DatabaseOptions options)
+            throws RocksDBException {
+        if (options.creates()) {
+            return List.of();
+        }
+        try (Options plain = new Options()) {
+            return RocksDB.listColumnFamilies(plain, directory.toString()).stream()
+                    .map(name -> new String(name, StandardCharsets.UTF_8))
+                    .toList();
+        }
+    }
+
+    /** A key and its value. */
+    public record Row(Bytes key, Bytes value) {}
+
+    /** Returns a reader of the latest rows. */
+    public RowReader rows() {
+        return rows;
+    }
+
+    /** See {@link RowReader#withSnapshot}. */
+    <T> T withSnapshot(Function<RowReader, T> question) {
+        return whileOpen(() -> {
+            Snapshot now = rocks.getSnapshot();
+            try (ReadOptions asOfNow = new ReadOptions().setSnapshot(now)) {
+                return question.apply(new RowReader(this, rocks, sparseKeys, asOfNow));
+            } finally {
+                rocks.releaseSnapshot(now);
+            }
+        });
+    }
+
+    /** Aborts a long-running read if another thread is waiting to close the database. */
+    void abortIfClosing() {
+        if (closing.hasQueuedThreads()) {
+            throw new IllegalStateException("the store is about to be closed");
+        }
+    }
+
+    /** Deletes all rows of a column; not atomic with any other write. */
+    public void clear(Column column) {
+        whileOpen(() -> {
+            try (RocksIterator rows = rocks.newIterator(handle(column));
+                    WriteBatch batch = new WriteBatch()) {
+                for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+                    batch.delete(handle(column), rows.key());
+                }
+                rows.status();
+                rocks.write(options.writing(), batch);
+                return column;
+            }
+        });
+    }
+
+    /** Schedules a compaction, so that a column's deleted rows free their disk space even without more writes. */
+    public void reclaim(Column column) {
+        whileOpen(() -> {
+            try (FlushOptions wait = new FlushOptions()) {
+                rocks.flush(wait, handle(column));
+            }
+            rocks.suggestCompactRange(handle(column));
+            return column;
+        });
+    }
+
+    /** Flushes the memtables in the background. */
+    public void startFlush() {
+        whileOpen(() -> {
+            try (FlushOptions background =
+                    new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
+                rocks.flush(background, List.copyOf(families.values()));
+            }
+            return rocks;
+        });
+    }
+
+    /** Applies the writes atomically and syncs them to disk before returning. */
+    public void write(Consumer<RowWriter> collect) {
+        writeAndReturn(writes -> {
+            collect.accept(writes);
+            return writes;
+        });
+    }
+
+    /** Like {@link #write}, but returns a result. */
+    public <T> T writeAndReturn(Function<RowWriter, T> collect) {
+        return whileOpen(() -> {
+            try (WriteBatch batch = new WriteBatch()) {
+                T result = collect.apply(new RowWriter(directory, batch, this::handle, sparseKeys));
+                rocks.write(options.writing(), batch);
+                return result;
+            }
+        });
+    }
+
+    /** Returns a column's handle; empty if a read-only database predates the column. */
+    Optional<ColumnFamilyHandle> family(Column column) {
+        return Optional.ofNullable(families.get(column.familyName()));
+    }
+
+    /**
+     * Copies everything into a new database, including column families of other node versions.
+     *
+     * @param without the column to skip
+     */
+    public void copyTo(Path target, Column without) {
+        whileOpen(() -> {
+            try (Database copy = create(target)) {
+                for (Map.Entry<String, ColumnFamilyHandle> family : families.entrySet()) {
+                    if (!family.getKey().equals(without.familyName())) {
+                        copy.copyFamily(family.getKey(), rocks, family.getValue());
+                    }
+                }
+                copy.flush();
+            }
+            return target;
+        });
+    }
+
+    private void copyFamily(String family, RocksDB source, ColumnFamilyHandle from)
+            throws RocksDBException {
+        ColumnFamilyHandle to = families.get(family);
+        if (to == null) {
+            to = rocks.createColumnFamily(options.descriptor(family));
+            families.put(family, to);
+        }
+        try (RocksIterator entries = source.newIterator(from);
+                WriteBatch batch = new WriteBatch()) {
+            for (entries.seekToFirst(); entries.isValid(); entries.next()) {
+                batch.put(to, entries.key(), entries.value());
+                if (batch.getDataSize() > COPY_BATCH_BYTES) {
+                    rocks.write(options.writing(), batch);
+                    batch.clear();
+                }
+            }
+            // A corrupt entry ends the iteration silently; status() throws the error.
+            entries.status();
+            rocks.write(options.writing(), batch);
+        }
+    }
+
+    /** Flushes all bulk-loaded data to disk. */
+    public void finishBulkLoad() {
+        whileOpen(() -> {
+            flush();
+            return rocks;
+        });
+    }
+
+    /** Flushes everything to checksummed SST files, because a truncated log is indistinguishable from a crash. */
+    private void flush() throws RocksDBException {
+        try (FlushOptions wait = new FlushOptions()) {
+            rocks.flush(wait, List.copyOf(families.values()));
+        }
+    }
+
+    /** Returns the bytes in SST files, by column family name. */
+    public SortedMap<String, Long> fileBytesByFamily() {
+        return whileOpen(() -> {
+            SortedMap<String, Long> sizes = new TreeMap<>();
+            families.keySet().forEach(family -> sizes.put(family, 0L));
+            for (LiveFileMetaData file : rocks.getLiveFilesMetaData()) {
+                String family = new String(file.columnFamilyName(), StandardCharsets.UTF_8);
+                sizes.merge(family, file.size(), Long::sum);
+            }
+            return sizes;
+        });
+    }
+
+    /** Reads every file and verifies its checksums. */
+    public void verifyChecksums() {
+        whileOpen(() -> {
+            rocks.verifyChecksum();
+            return rocks;
+        });
+    }
+
+    /** Returns the bytes in SST files; data that is only in the write-ahead log is not counted. */
+    public long fileBytes() {
+        return whileOpen(
+                () -> rocks.getLiveFilesMetaData().stream().mapToLong(file -> file.size()).sum());
+    }
+
+    /** A call into RocksDB. */
+    public interface Call<T> {
+        T run() throws RocksDBException;
+    }
+
+    public <T> T whileOpen(Call<T> call) {
+        closing.readLock().lock();
+        try {
+            if (closed) {
+                throw new IllegalStateException("the store is closed");
+            }
+            return call.run();
+        } catch (RocksDBException e) {
+            throw StoreException.ofDatabaseError(directory, e);
+        } finally {
+            closing.readLock().unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        closing.writeLock().lock();
+        try {
+            if (!closed) {
+                closed = true;
+                families.values().forEach(ColumnFamilyHandle::close);
+                rocks.close();
+                options.close();
+            }
+        } finally {
+            closing.writeLock().unlock();
+        }
+    }
+
+    private ColumnFamilyHandle handle(Column column) {
+        return family(column).orElseThrow();
+    }
+}

@@ -1,0 +1,81 @@
+package io.timecoin.node.store.table;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.store.codec.LedgerCodec;
+import io.timecoin.node.store.codec.StoreCodec;
+import io.timecoin.node.store.db.Column;
+import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowWriter;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Indexes block heights by hash, including pruned blocks. Blocks that an older node version stored without this index
+ * are added when the store is opened.
+ */
+public final class BlockHashIndex {
+    /** Key of the range of heights that are indexed. */
+    private static final Bytes HASHED = Bytes.utf8("hashed");
+
+    /** Blocks per batch; a certificate takes a few kilobytes at most. */
+    private static final int PAGE = 1_000;
+
+    private final Database database;
+
+    public BlockHashIndex(Database database) {
+        this.database = database;
+    }
+
+    public static void put(RowWriter writes, CertifiedBlock block) {
+        put(writes, block.certificate().block().bytes(), StoreCodec.key(block.height()));
+    }
+
+    private static void put(RowWriter writes, Bytes hash, Bytes height) {
+        writes.put(Column.HASHES, hash, height);
+    }
+
+    /** Records that all blocks of the store are indexed. */
+    public static void putRange(RowWriter writes, long begins, long head) {
+        writes.put(Column.META, HASHED, range(begins, head));
+    }
+
+    /** Forces the next {@link #indexMissing} to rebuild the index. */
+    public static void invalidate(RowWriter writes) {
+        writes.delete(Column.META, HASHED);
+    }
+
+    private static Bytes range(long begins, long head) {
+        return StoreCodec.key(begins).concat(StoreCodec.key(head));
+    }
+
+    public Optional<Long> height(Hash block) {
+        return database.rows().get(Column.HASHES, block.bytes()).map(StoreCodec::toHeight);
+    }
+
+    /** Indexes the missing blocks. The first run indexes all of them, in about a second per 100,000. */
+    public void indexMissing(long begins, long head) {
+        Optional<Bytes> hashed = database.rows().get(Column.META, HASHED);
+        if (hashed.equals(Optional.of(range(begins, head)))) {
+            return;
+        }
+        Bytes from =
+                hashed.filter(range -> range.startsWith(StoreCodec.key(begins)))
+                        .map(range -> LedgerCodec.after(range.slice(Long.BYTES, range.length())))
+                        .orElse(Bytes.EMPTY);
+        List<Database.Row> page = certificates(from);
+        while (!page.isEmpty()) {
+            List<Database.Row> rows = page;
+            database.write(writes ->
+                    rows.forEach(row ->
+                            put(writes, StoreCodec.blockOf(row.value()).bytes(), row.key())));
+            page = certificates(LedgerCodec.after(page.getLast().key()));
+        }
+        database.write(writes -> putRange(writes, begins, head));
+    }
+
+    private List<Database.Row> certificates(Bytes from) {
+        return database.rows().scan(Column.CERTIFICATES, Bytes.EMPTY, from, PAGE);
+    }
+}

@@ -1,0 +1,313 @@
+package io.timecoin.node.app.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.certificate.commit.CommitCertificate;
+import io.timecoin.node.chain.Block;
+import io.timecoin.node.chain.BlockHeader;
+import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.UtxoAccumulator;
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.core.event.NodeTimer;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.peers.api.ConnectionId;
+import io.timecoin.node.peers.api.PeerEvent;
+import io.timecoin.node.shutdown.ShutdownReason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class EventLoopTest {
+    /** Far above what anything here takes, so that only a hang meets it. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final NodeAction DIAL = new NodeAction.Dial(new PeerAddress("127.0.0.1", 1));
+
+    /** What the loop did to the outside, in order. */
+    private final List<Object> done = Collections.synchronizedList(new ArrayList<>());
+
+    /** Goes on by a microsecond whenever somebody looks at it. */
+    private final AtomicLong nanos = new AtomicLong();
+
+    private final LoopClock clock =
+            new LoopClock() {
+                @Override
+                public Instant now() {
+                    return Instant.EPOCH;
+                }
+
+                @Override
+                public long nanoTime() {
+                    return nanos.addAndGet(TimeUnit.MICROSECONDS.toNanos(1));
+                }
+            };
+
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private Function<NodeEvent, List<NodeEffect>> machine = event -> List.of();
+    private final Inbox inbox = new Inbox(() -> done.add("pause"), () -> done.add("resume"));
+    private final EventLoop loop =
+            new EventLoop(
+                    (event, now) -> machine.apply(event), done::add, done::addAll, inbox, clock);
+    private final Thread owner =
+            Thread.ofPlatform()
+                    .uncaughtExceptionHandler((_, e) -> failure.set(e))
+                    .unstarted(this::run);
+
+    private void run() {
+        try {
+            loop.run();
+        } catch (InterruptedException e) {
+            failure.set(e);
+        }
+    }
+
+    private void start(Function<NodeEvent, List<NodeEffect>> reaction) {
+        machine = reaction;
+        owner.start();
+    }
+
+    private void awaitDone(int size) throws Exception {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (done.size() < size && System.nanoTime() < deadline) {
+            loop.query(() -> done.size(), PATIENCE);
+        }
+        assertThat(done).hasSizeGreaterThanOrEqualTo(size);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        loop.stop();
+        owner.join(PATIENCE);
+        assertThat(owner.isAlive()).isFalse();
+    }
+
+    private static Write persist(Object record) {
+        return new Write.SaveRecord(Bytes.utf8(record.toString()));
+    }
+
+    private static NodeEvent closed(long connection) {
+        return new NodeEvent.Peers(
+                new PeerEvent.ConnectionClosed(new ConnectionId(connection), "test"));
+    }
+
+    @Test
+    void theFirstEventIsTheStart() throws Exception {
+        start(event -> event instanceof NodeEvent.Started ? List.of(DIAL) : List.of());
+
+        awaitDone(1);
+
+        assertThat(done).containsExactly(DIAL);
+    }
+
+    @Test
+    void allThatATickStoresIsOnDiskBeforeAnythingLeaves() throws Exception {
+        start(event -> List.of(DIAL, persist("votes")));
+
+        awaitDone(2);
+
+        assertThat(done.subList(0, 2)).containsExactly(List.of(persist("votes")), DIAL);
+    }
+
+    @Test
+    void eventsThatWaitShareOneWrite() throws Exception {
+        CountDownLatch bothWait = new CountDownLatch(1);
+        start(event ->
+                switch (event) {
+                    case NodeEvent.Started() -> {
+                        await(bothWait);
+                        yield List.of();
+                    }
+                    case NodeEvent.Peers _ -> List.of(persist(event), DIAL);
+                    case NodeEvent.TimerFired _,
+                            NodeEvent.Submitted _,
+                            NodeEvent.RolloutKnown _,
+                            NodeEvent.RecoveryRequested _,
+                            NodeEvent.RecoveriesAccepted _,
+                            NodeEvent.Endorsed _,
+                            NodeEvent.ShutdownRequested _ ->
+                            List.of();
+                });
+        inbox.add(closed(1));
+        inbox.add(closed(2));
+        bothWait.countDown();
+
+        awaitDone(3);
+
+        assertThat(done)
+                .containsExactly(List.of(persist(closed(1)), persist(closed(2))), DIAL, DIAL);
+    }
+
+    @Test
+    void afterALongEventWhatIsToBeSentDoesNotWaitForOthers() throws Exception {
+        CountDownLatch bothWait = new CountDownLatch(1);
+        start(event -> {
+            if (event instanceof NodeEvent.Peers) {
+                nanos.addAndGet(EventLoop.MAX_TICK_TIME.toNanos());
+                return List.of(persist(event), DIAL);
+            }
+            await(bothWait);
+            return List.of();
+        });
+        inbox.add(closed(1));
+        inbox.add(closed(2));
+        bothWait.countDown();
+
+        awaitDone(4);
+
+        assertThat(done)
+                .containsExactly(
+                        List.of(persist(closed(1))), DIAL, List.of(persist(closed(2))), DIAL);
+    }
+
+    @Test
+    void aBlockThatATimerCommitsIsStoredBeforeTheNextEvent() throws Exception {
+        Block block =
+                new Block(new BlockHeader(1, 1, Hash.ZERO, Hash.ZERO, 0, 0), List.of(), List.of());
+        Write commit =
+                new Write.Commit(
+                        new CertifiedBlock(
+                                block,
+                                new CommitCertificate(1, 0, block.hash(), Hash.ZERO, List.of())),
+                        new ChainState(1, block.hash(), 0, UtxoAccumulator.EMPTY),
+                        List.of(),
+                        Optional.empty());
+        inbox.add(closed(1));
+        start(event ->
+                switch (event) {
+                    case NodeEvent.Started() ->
+                            List.of(
+                                    new NodeEffect.Arm(
+                                            new NodeTimer.HeartbeatDue(), Duration.ZERO));
+                    case NodeEvent.TimerFired _ -> List.of(commit);
+                    default -> {
+                        done.add(event);
+                        yield List.of();
+                    }
+                });
+
+        awaitDone(2);
+
+        assertThat(done).containsExactly(List.of(commit), closed(1));
+    }
+
+    private static void await(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void anArmedTimerFires() throws Exception {
+        start(event ->
+                switch (event) {
+                    case NodeEvent.Started() ->
+                            List.of(
+                                    new NodeEffect.Arm(
+                                            new NodeTimer.SlotOpens(7), Duration.ofNanos(5_000)));
+                    case NodeEvent.TimerFired(NodeTimer timer) -> List.of(persist(timer));
+                    case NodeEvent.Peers _,
+                            NodeEvent.Submitted _,
+                            NodeEvent.RolloutKnown _,
+                            NodeEvent.RecoveryRequested _,
+                            NodeEvent.RecoveriesAccepted _,
+                            NodeEvent.Endorsed _,
+                            NodeEvent.ShutdownRequested _ ->
+                            List.of();
+                });
+
+        awaitDone(1);
+
+        assertThat(done).containsExactly(List.of(persist(new NodeTimer.SlotOpens(7))));
+    }
+
+    @Test
+    void itEndsWhenTheNodeMayStopAndNotBefore() throws Exception {
+        start(event ->
+                event instanceof NodeEvent.ShutdownRequested(Duration grace)
+                        ? grace.isZero()
+                                ? List.of(DIAL, new NodeEffect.Stop(ShutdownReason.NOW))
+                                : List.of(persist("told"))
+                        : List.of());
+
+        loop.requestShutdown(Duration.ofMinutes(10));
+        awaitDone(1);
+        assertThat(owner.isAlive()).isTrue();
+        loop.requestShutdown(Duration.ZERO);
+        owner.join(PATIENCE);
+
+        assertThat(owner.isAlive()).isFalse();
+        assertThat(done).hasSize(2);
+    }
+
+    @Test
+    void aQuestionIsAnsweredByTheOwner() throws Exception {
+        start(event -> List.of());
+
+        assertThat(loop.query(Thread::currentThread, PATIENCE)).isEqualTo(owner);
+    }
+
+    @Test
+    void aQuestionToABusyNodeTimesOut() {
+        CountDownLatch end = new CountDownLatch(1);
+        start(event -> {
+            await(end);
+            return List.of();
+        });
+
+        assertThatThrownBy(() -> loop.query(() -> 1, Duration.ofMillis(1)))
+                .isInstanceOf(TimeoutException.class);
+
+        end.countDown();
+    }
+
+    @Test
+    void afterAFailedWriteNothingLeaves() throws Exception {
+        EventLoop failing =
+                new EventLoop(
+                        (event, now) -> List.of(DIAL, persist("votes")),
+                        batch -> {
+                            throw new IllegalStateException("disk full");
+                        },
+                        done::addAll,
+                        inbox,
+                        LoopClock.system());
+
+        assertThatThrownBy(failing::run).hasMessage("disk full");
+        assertThat(done).isEmpty();
+        owner.start();
+    }
+
+    @Test
+    void readingPausesWhenMuchWaitsAndGoesOnWhenLittleDoes() throws Exception {
+        for (int i = 0; i < Inbox.PAUSE_AT; i++) {
+            assertThat(done).isEmpty();
+            inbox.add(closed(i));
+        }
+        assertThat(done).containsExactly("pause");
+
+        start(event -> List.of());
+        awaitDone(2);
+
+        assertThat(done).containsExactly("pause", "resume");
+    }
+}

@@ -1,0 +1,186 @@
+package io.timecoin.node.app.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.app.Main;
+import io.timecoin.node.app.command.NodeExitCode;
+import io.timecoin.node.app.config.NodeSetup;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.node.status.Seats;
+import io.timecoin.node.status.StatusCodec;
+import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.Housework;
+import io.timecoin.node.store.LedgerAnswers;
+import io.timecoin.node.store.backup.Archive;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What nodes of a release stored opens, whole, and their network goes on from it. */
+class ReleasedNetworkTest {
+    /** @param place where the network was when it ran */
+    record Release(String commit, String place, int masternodes, long height, String hash) {}
+
+    /** Rule set 3 and store 2, after two seatings and a departure, with an archive. */
+    private static final Release SEATED =
+            new Release(
+                    "0f7cba31",
+                    "/fixture",
+                    5,
+                    41,
+                    "0191649078d8db30817fb3954d76d859fa83169cd51d12a5b1b85a29d676da4c");
+
+    private static final Instant AFTER_ARCHIVING = Instant.parse("2027-01-01T00:00:00Z");
+
+    static Stream<Release> releases() {
+        return Stream.of(
+                new Release(
+                        "a6201c6",
+                        "/tmp/fixture",
+                        4,
+                        40,
+                        "b0e114bd63f6b33a60b951765a09249bafaedb5d17fe3b762fd924941b71dedc"),
+                new Release(
+                        "7bb9fdc5",
+                        "/fixture",
+                        5,
+                        130,
+                        "ecd9604e54b74ec5a4893cbd6d4472240adcd32adb673e81915f8d5fb06be70f"),
+                SEATED);
+    }
+
+    @TempDir private Path folder;
+
+    private List<TestNode> nodes = List.of();
+
+    private void unpack(Release release) throws Exception {
+        Path stored = Path.of("src/test/resources/released", release.commit() + ".tar.gz");
+        Process tar =
+                new ProcessBuilder("tar", "-xzf", stored.toAbsolutePath().toString())
+                        .directory(folder.toFile())
+                        .inheritIO()
+                        .start();
+        assertThat(tar.waitFor()).isZero();
+        String network = "state/timenet/networks/testnet";
+        // A masternode that has left keeps its key and settings, but no data.
+        nodes =
+                TestNode.existing(folder.resolve(network), release.place() + "/" + network).stream()
+                        .filter(node -> Files.isDirectory(node.configFile().resolveSibling("data")))
+                        .toList();
+    }
+
+    @AfterEach
+    void stopAll() throws InterruptedException {
+        for (TestNode node : nodes) {
+            node.stop();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void storesAreWholeABackupAndASnapshotReplaceThemAndTheNetworkMakesTheNextBlocks(
+            Release release) throws Exception {
+        unpack(release);
+        assertThat(nodes).hasSize(release.masternodes());
+        long head = 0;
+        for (TestNode node : nodes) {
+            NodeSetup setup = node.setup(Map.of());
+            try (ChainStore store = ChainStore.open(setup.config().dataDir(), setup.identity())) {
+                head = Math.max(head, store.verify());
+                assertThat(store.block(release.height()).orElseThrow().block().hash())
+                        .as(node.name())
+                        .isEqualTo(Hash.fromHex(release.hash()));
+            }
+        }
+        command(nodes.get(0), "restore", "backup");
+        command(nodes.get(1), "snapshot", "import", "outputs.snapshot");
+
+        for (TestNode node : nodes) {
+            node.start();
+        }
+        TestNode.connect(nodes);
+
+        for (TestNode node : nodes) {
+            node.awaitHeight(head + 2);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void storesABackupAndASnapshotMigrateWithEveryAnswer(Release release) throws Exception {
+        unpack(release);
+        command(nodes.get(0), "restore", "backup");
+        command(nodes.get(1), "snapshot", "import", "outputs.snapshot");
+
+        for (TestNode node : nodes) {
+            NodeSetup setup = node.setup(Map.of());
+            try (ChainStore store = ChainStore.open(setup.config().dataDir(), setup.identity())) {
+                long head = store.verify() - 1;
+                List<Object> before = LedgerAnswers.of(store, head);
+
+                Housework.migrate(store);
+
+                assertThat(LedgerAnswers.of(store, head)).as(node.name()).isEqualTo(before);
+                assertThat(store.verify()).isEqualTo(head + 1);
+            }
+        }
+    }
+
+    @Test
+    void anArchiveRestoresANodeWithItsSeatsAndIsContinued() throws Exception {
+        unpack(SEATED);
+        TestNode restored = nodes.getFirst();
+        command(restored, "restore", "archive");
+
+        for (TestNode node : nodes) {
+            node.start();
+        }
+        TestNode.connect(nodes);
+        restored.awaitHeight(SEATED.height() + 1);
+
+        NodeStatus status = StatusCodec.parse(restored.status().toString());
+        assertThat(status.rules().inForce()).isGreaterThanOrEqualTo(3);
+        assertThat(status.seats().voters())
+                .extracting(Seats.Voter::name)
+                .containsExactlyInAnyOrder("gold-0", "silver-0", "bronze-0", "free-0", "free-1");
+
+        Path archive = folder.resolve("archive");
+        ChainMirror mirror =
+                ChainMirror.open(restored.setup(Map.of()).config(), archive.resolve("mirror"));
+        assertThat(mirror.catchUp(Duration.ofSeconds(90))).isGreaterThanOrEqualTo(SEATED.height());
+        Path earlier = Archive.findBackup(archive, mirror.setup().genesis().hash());
+        Path added =
+                new Archive(archive)
+                        .add(
+                                mirror.setup().config().dataDir(),
+                                mirror.setup().identity(),
+                                AFTER_ARCHIVING,
+                                2);
+
+        assertThat(Archive.findBackup(archive, mirror.setup().genesis().hash()))
+                .isEqualTo(added)
+                .isNotEqualTo(earlier);
+        assertThat(earlier).isDirectory();
+    }
+
+    /** Runs a command on the data of a node; its last word is the name of a stored file. */
+    private void command(TestNode node, String... words) {
+        List<String> command = new ArrayList<>(List.of(words));
+        command.add(folder.resolve(command.removeLast()).toString());
+        command.addAll(List.of("--config", node.configFile().toString()));
+
+        assertThat(Main.commandLine().execute(command.toArray(String[]::new)))
+                .isEqualTo(NodeExitCode.STOPPED);
+    }
+}

@@ -1,0 +1,77 @@
+package io.timecoin.node.app.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.finality.api.FinalityNotice;
+import io.timecoin.node.finality.api.SubmissionOutcome;
+import io.timecoin.node.rpc.methods.NodeQuery;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+class SubmissionsTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final Queue<NodeEvent> inbox = new ArrayDeque<>();
+    private final Submissions submissions =
+            new Submissions(new InFlightPayments(() -> 0), inbox::add, _ -> {});
+
+    /** Clients send again what they have not heard of, and most of it is final: they would keep all others out. */
+    @Test
+    void whatIsFinalAlreadyKeepsNoRoom() throws Exception {
+        for (int i = 0; i <= InFlightPayments.MIN_LIMIT; i++) {
+            assertThat(submit(payment(i), true)).isInstanceOf(SubmissionOutcome.Accepted.class);
+        }
+    }
+
+    @Test
+    void whatIsNotFinalYetKeepsRoomOnceHoweverOftenItComes() throws Exception {
+        for (int i = 0; i <= InFlightPayments.MIN_LIMIT; i++) {
+            submit(payment(7), false);
+        }
+
+        assertThat(submit(payment(8), false)).isInstanceOf(SubmissionOutcome.Accepted.class);
+    }
+
+    @Test
+    void aPaymentWithoutRoomIsBusyAndNeverReachesTheMempool() throws Exception {
+        for (int i = 0; i < InFlightPayments.MIN_LIMIT; i++) {
+            submit(payment(i), false);
+        }
+
+        SubmissionOutcome outcome = submissions.submit(payment(-1), Duration.ZERO).await();
+        submissions.onNotice(new FinalityNotice.Finalized(payment(0), 3, 4));
+
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        SubmissionOutcome.Refused.class,
+                        refused ->
+                                assertThat(refused.reason())
+                                        .isEqualTo(SubmissionOutcome.Reason.BUSY));
+        assertThat(inbox).isEmpty();
+    }
+
+    @Test
+    void aPaymentThatTheEventLoopDoesNotComeToMayStillBeTaken() {
+        NodeQuery.Submitted submitted = submissions.submit(payment(1), Duration.ZERO);
+
+        assertThatThrownBy(submitted::await).hasMessageContaining("look for the transaction later");
+        assertThat(inbox).hasSize(1);
+    }
+
+    private SubmissionOutcome submit(Transaction payment, boolean isFinal) throws Exception {
+        NodeQuery.Submitted submitted = submissions.submit(payment, PATIENCE);
+        long ticket = ((NodeEvent.Submitted) inbox.remove()).ticket();
+        submissions.answer(ticket, new SubmissionOutcome.Accepted(payment.txid(), isFinal));
+        return submitted.await();
+    }
+
+    private static Transaction payment(int number) {
+        return new Transaction(1, List.of(), List.of(), number, 0);
+    }
+}

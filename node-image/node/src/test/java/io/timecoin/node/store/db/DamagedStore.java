@@ -1,0 +1,33 @@
+package io.timecoin.node.store.db;
+
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.Utxo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Data of nodes that have met with an accident. */
+public final class DamagedStore {
+    private DamagedStore() {}
+
+    /** Copies the data of a running node as they were if it were killed now: nothing is closed. */
+    public static void asKilled(Path running, Path copy) throws IOException {
+        try (Stream<Path> walk = Files.walk(running)) {
+            for (Path source : walk.toList()) {
+                Files.copy(source, copy.resolve(running.relativize(source)));
+            }
+        }
+    }
+
+    /** Makes an output a little richer than the chain says, which no checksum notices. */
+    public static void enrich(Path directory, Utxo utxo) {
+        Utxo richer =
+                new Utxo(utxo.outpoint(), utxo.value() + 1, utxo.scriptPubkey(), utxo.address());
+        try (Database database = Database.open(directory.resolve("chain"))) {
+            database.write(writes ->
+                    writes.put(
+                            Column.UTXOS, Bincode.encode(utxo.outpoint()), Bincode.encode(richer)));
+        }
+    }
+}

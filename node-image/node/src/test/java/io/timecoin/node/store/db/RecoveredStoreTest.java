@@ -1,0 +1,123 @@
+package io.timecoin.node.store.db;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.timecoin.node.certificate.commit.RecoveryId;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.recovery.RecoveryState;
+import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.ChainVerifier;
+import io.timecoin.node.store.StorageFormats;
+import io.timecoin.node.store.TestChain;
+import io.timecoin.node.store.backup.Backup;
+import io.timecoin.node.store.backup.Snapshot;
+import io.timecoin.node.store.codec.StoreCodec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The store of a closed chain that was recovered, and its copies. */
+class RecoveredStoreTest {
+    private final TestChain chain = new TestChain();
+
+    @TempDir Path directory;
+
+    private Path data() {
+        return directory.resolve("data");
+    }
+
+    private RecoveryId recovered() {
+        try (ChainStore store = ChainStore.open(data(), chain.identity())) {
+            chain.write(store, 3, TestChain.record(3));
+            RecoveryId id = chain.recover();
+            store.write(List.of(chain.commits().getLast()));
+            store.write(List.of(chain.next()));
+            return id;
+        }
+    }
+
+    private ChainVerifier accepting(RecoveryId id) {
+        return new ChainVerifier(chain.genesis(), (_, _, _) -> true, Optional.empty(), List.of(id));
+    }
+
+    @Test
+    void aSnapshotIsRestoredOnlyIfTheRecordIsAccepted() {
+        RecoveryId id = recovered();
+        Path file = directory.resolve("snapshot");
+        Snapshot.export(data(), file, chain.genesis(), OptionalLong.empty(), _ -> {});
+        Path elsewhere = directory.resolve("elsewhere");
+
+        assertThatThrownBy(() ->
+                        Snapshot.restore(
+                                file, elsewhere, chain.identity(), chain.proof(), false, _ -> {}))
+                .hasMessageContaining("block 3 belongs to a recovery");
+        Snapshot.restore(file, elsewhere, chain.identity(), accepting(id), false, _ -> {});
+
+        try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
+            assertThat(store.load().membership()).contains(chain.membership());
+            assertThat(chain.membership().number()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aBackupIsRestoredOnlyIfTheRecordIsAcceptedAndCanBeRebuilt() {
+        RecoveryId id = recovered();
+        Path backup = directory.resolve("backup");
+        Backup.create(data(), backup, chain.identity());
+        Path elsewhere = directory.resolve("elsewhere");
+
+        assertThatThrownBy(() ->
+                        Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false))
+                .hasMessageContaining("block 3 belongs to a recovery");
+        Backup.restore(backup, elsewhere, chain.identity(), accepting(id), false);
+
+        try (ChainStore store = ChainStore.open(elsewhere, chain.identity())) {
+            store.rebuild(chain.genesis());
+            assertThat(store.load().membership()).contains(chain.membership());
+        }
+    }
+
+    @Test
+    void aStatementSurvivesAReset() {
+        RecoveryState declared = declared();
+
+        ChainStore.reset(data(), chain.identity(), false);
+
+        try (ChainStore store = ChainStore.open(data(), chain.identity())) {
+            assertThat(store.ledger().recovery()).isEqualTo(declared);
+        }
+    }
+
+    /** Release 1.0.0 refuses every stored format number but 1. */
+    @Test
+    void aStatementKeepsTheFirstReleaseOutUntilItIsWithdrawn() {
+        declared();
+        assertThat(storedFormat()).isGreaterThan(1);
+
+        try (ChainStore store = ChainStore.open(data(), chain.identity())) {
+            store.write(List.of(new Write.SaveRecovery(RecoveryState.NONE)));
+        }
+        assertThat(storedFormat()).isEqualTo(1);
+    }
+
+    private RecoveryState declared() {
+        try (ChainStore store = ChainStore.open(data(), chain.identity())) {
+            chain.write(store, 3, TestChain.record(3));
+            RecoveryState state =
+                    new RecoveryState(Optional.of(chain.statement()), Optional.empty(), List.of());
+            store.write(List.of(new Write.SaveRecovery(state)));
+            return state;
+        }
+    }
+
+    private int storedFormat() {
+        try (Database database = Database.open(data().resolve("chain"))) {
+            return StoreCodec.toFormat(
+                    database.rows().get(Column.META, StorageFormats.KEY).orElseThrow());
+        }
+    }
+}

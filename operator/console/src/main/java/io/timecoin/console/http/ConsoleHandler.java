@@ -1,0 +1,12 @@
+package io.timecoin.console.http;
+
+import java.io.IOException;
+
+/** Handles the requests that the web server has authorized. */
+public interface ConsoleHandler {
+    /** Returns the content of a page. An event stream calls this repeatedly. */
+    ConsoleResponse get(PageRequest question) throws InterruptedException;
+
+    /** Performs an authorized change. */
+    ConsoleResponse post(PageRequest question) throws IOException;
+}

@@ -1,0 +1,68 @@
+package io.timecoin.console.network;
+
+import io.timecoin.api.NodeAccess;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.node.status.NodeStatus;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Holds the state of a network and its nodes at one time.
+ *
+ * @param network the resource, with its latest status
+ * @param nodes its masternodes, sorted by name
+ */
+public record NetworkSnapshot(
+        Instant at, TimeNetwork network, List<String> events, List<Node> nodes) {
+    public NetworkSnapshot {
+        events = List.copyOf(events);
+        nodes = List.copyOf(nodes);
+    }
+
+    /**
+     * A polled masternode.
+     *
+     * @param status its response to {@code GET /status}; empty if the poll failed
+     * @param silence why the poll failed; an empty string if it succeeded
+     */
+    public record Node(
+            String name, NodeAccess access, Optional<NodeStatus> status, String silence) {
+        public boolean answers() {
+            return status.isPresent();
+        }
+
+        public long height() {
+            return status.map(one -> one.chain().height()).orElse(0L);
+        }
+    }
+
+    public String name() {
+        return network.getMetadata().getName();
+    }
+
+    public TimeNetworkStatus status() {
+        return Objects.requireNonNullElseGet(
+                network.getStatus(), () -> TimeNetworkStatus.builder().build());
+    }
+
+    /** Returns the responding masternode with the highest block. */
+    public Optional<Node> highestNode() {
+        return nodes.stream().filter(Node::answers).max(Comparator.comparingLong(Node::height));
+    }
+
+    /** Returns the names of the voters by node ID, as the nodes report them. */
+    public Map<String, String> names() {
+        Map<String, String> names = new HashMap<>();
+        nodes.stream()
+                .flatMap(node -> node.status().stream())
+                .flatMap(status -> status.consensus().members().stream())
+                .forEach(member -> names.put(member.nodeId(), member.name()));
+        return names;
+    }
+}

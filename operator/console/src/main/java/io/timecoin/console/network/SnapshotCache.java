@@ -1,0 +1,81 @@
+package io.timecoin.console.network;
+
+import io.timecoin.api.NodeAccess;
+import io.timecoin.operator.platform.NodeClient;
+import io.timecoin.operator.rollout.network.Health;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Polls a network at most once a second, and shares the snapshot among all callers. */
+public final class SnapshotCache implements AutoCloseable {
+    /** The maximum age of a snapshot: too short for users to notice, yet many browsers cost no more than one. */
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
+
+    private final WatchedNetwork network;
+    private final Clock clock;
+    private final NodeClient client;
+    private final ExecutorService questions = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** Lets one thread poll while the others wait for its result. */
+    private final ReentrantLock looking = new ReentrantLock();
+
+    private Optional<NetworkSnapshot> last = Optional.empty();
+
+    public SnapshotCache(WatchedNetwork network, Clock clock) {
+        this.network = network;
+        this.clock = clock;
+        this.client = new NodeClient(clock);
+    }
+
+    /** Returns a snapshot that is at most a second old. */
+    public NetworkSnapshot get() throws InterruptedException {
+        looking.lockInterruptibly();
+        try {
+            NetworkSnapshot snapshot = last.filter(this::isFresh).orElseGet(this::poll);
+            last = Optional.of(snapshot);
+            return snapshot;
+        } finally {
+            looking.unlock();
+        }
+    }
+
+    private boolean isFresh(NetworkSnapshot snapshot) {
+        return Duration.between(snapshot.at(), clock.instant()).compareTo(MAX_AGE) < 0;
+    }
+
+    private NetworkSnapshot poll() {
+        List<CompletableFuture<NetworkSnapshot.Node>> answers =
+                network.nodes().entrySet().stream()
+                        .map(node -> CompletableFuture.supplyAsync(() -> pollNode(node), questions))
+                        .toList();
+        List<NetworkSnapshot.Node> nodes = answers.stream().map(CompletableFuture::join).toList();
+        return new NetworkSnapshot(clock.instant(), network.resource(), network.events(), nodes);
+    }
+
+    private NetworkSnapshot.Node pollNode(Map.Entry<String, NodeAccess> node) {
+        String name = node.getKey();
+        NodeAccess access = node.getValue();
+        return switch (client.health(access.uri(), name)) {
+            case Health.Answered answered ->
+                    new NetworkSnapshot.Node(name, access, Optional.of(answered.status()), "");
+            case Health.Unreachable(String cause, _) ->
+                    new NetworkSnapshot.Node(name, access, Optional.empty(), cause);
+            case Health.NotAMasternode _, Health.NotRunning _ ->
+                    new NetworkSnapshot.Node(
+                            name, access, Optional.empty(), "the endpoint is not a masternode");
+        };
+    }
+
+    @Override
+    public void close() {
+        questions.close();
+        client.close();
+    }
+}

@@ -1,0 +1,261 @@
+package io.timecoin.operator.controller;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.apply.Incident;
+import io.timecoin.operator.controller.apply.IncidentException;
+import io.timecoin.operator.controller.identity.NetworkMembers;
+import io.timecoin.operator.controller.jobs.Repair;
+import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.observe.RestartRequest;
+import io.timecoin.operator.controller.resources.MasternodeIdentity;
+import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
+import io.timecoin.operator.controller.resources.RevisionContent;
+import io.timecoin.operator.controller.resources.VolumeClaim;
+import io.timecoin.operator.controller.storage.VolumeClaims;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.reconcile.Hibernation;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Manages the StatefulSets of a network's masternodes. */
+final class StatefulSetManager {
+    private final TimeNetwork network;
+    private final NetworkMembers identity;
+    private final ClusterView cluster;
+    private final Applier applier;
+    private final Revisions revisions;
+    private final VolumeClaims claims;
+    private final Names names;
+
+    /** The inputs that fully determine a StatefulSet. */
+    private record Inputs(
+            String network,
+            MasternodeIdentity masternode,
+            RevisionContent revision,
+            VolumeClaim claim,
+            String genesis,
+            boolean isAsleep) {}
+
+    StatefulSetManager(
+            TimeNetwork network,
+            NetworkMembers identity,
+            ClusterView cluster,
+            Applier applier,
+            Revisions revisions,
+            VolumeClaims claims) {
+        this.network = network;
+        this.identity = identity;
+        this.cluster = cluster;
+        this.applier = applier;
+        this.revisions = revisions;
+        this.claims = claims;
+        this.names = new Names(network.getMetadata().getName());
+    }
+
+    /** Stores the desired revision, unless a dry run shows that the API server would reject its StatefulSets. */
+    void storeDesiredRevision() throws IncidentException {
+        Optional<RevisionContent> desired = revisions.findNew(identity.masternodes());
+        if (desired.isPresent()) {
+            new RpcSecrets(network, cluster, applier).requireCertificate();
+            for (MasternodeIdentity first : firstOfEachPool()) {
+                applier.dryRun(statefulSet(inputs(first, desired.get(), live(first), false)));
+            }
+            revisions.store(desired.get());
+        }
+    }
+
+    /** Builds the desired StatefulSets without creating them. */
+    List<StatefulSet> planned() throws IncidentException {
+        RevisionContent desired = revisions.require(Revision.of(network.getSpec()).id());
+        List<StatefulSet> sets = new ArrayList<>();
+        for (MasternodeIdentity masternode : identity.masternodes()) {
+            requirePool(desired, masternode);
+            sets.add(statefulSet(inputs(masternode, desired, live(masternode), false)));
+        }
+        return sets;
+    }
+
+    private List<MasternodeIdentity> firstOfEachPool() {
+        SortedMap<String, MasternodeIdentity> first = new TreeMap<>();
+        identity.masternodes().forEach(one -> first.putIfAbsent(one.pool(), one));
+        return List.copyOf(first.values());
+    }
+
+    /**
+     * Assigns a revision to a masternode's StatefulSet, and deletes its Pod if that has to restart.
+     *
+     * @param atOnce whether the Pod gets a short grace period; has no effect on a Pod that is already terminating
+     * @throws IncidentException also if the masternode is in a new pool and the rollout that added the pool failed
+     */
+    void assign(String masternode, String revision, boolean atOnce, Instant now)
+            throws IncidentException {
+        RevisionContent content = revisions.require(revision);
+        for (MasternodeIdentity known : identity.masternodes()) {
+            if (known.name().equals(masternode)) {
+                requirePool(content, known);
+                apply(known, content, live(known), false);
+                pod(known)
+                        .filter(pod -> !hasRevision(pod, content) || needsRestart(known, pod, now))
+                        .ifPresent(atOnce ? this::terminate : this::replace);
+            }
+        }
+    }
+
+    private static void requirePool(RevisionContent revision, MasternodeIdentity masternode)
+            throws IncidentException {
+        if (!revision.hasPool(masternode.pool())) {
+            throw new IncidentException(
+                    Incident.Reason.REVISION_MISSING,
+                    "%s cannot join: the stable revision of %s does not include pool %s, and the rollout that added the pool failed; correct the spec so that a rollout completes, or remove the pool"
+                            .formatted(masternode.name(), revision.image(), masternode.pool()));
+        }
+    }
+
+    /**
+     * Deletes a hibernating masternode's Pod with a short grace period. The first deletion fixes the grace period, so
+     * this must run before {@link #repair} scales the StatefulSet down.
+     */
+    void terminate(String masternode) {
+        cluster.find(Pod.class, names.pod(masternode)).ifPresent(this::terminate);
+    }
+
+    /** Deletes a masternode's StatefulSet. Its volume follows the pool's reclaim policy; its key is kept. */
+    void remove(String masternode) {
+        cluster.find(StatefulSet.class, names.statefulSet(masternode)).ifPresent(applier::delete);
+    }
+
+    /**
+     * Reverts drift at each masternode's assigned revision, and replaces Pods of another revision: the operator may
+     * have been killed between assigning the revision and deleting the Pod.
+     *
+     * @param decided the status that says which masternodes are hibernated
+     */
+    void repair(TimeNetworkStatus decided) throws IncidentException {
+        for (MasternodeIdentity masternode : identity.masternodes()) {
+            Optional<StatefulSet> live = live(masternode);
+            Optional<RevisionContent> stamped =
+                    live.flatMap(set -> Labels.find(set, Labels.REVISION)).flatMap(revisions::find);
+            if (stamped.isPresent() && isScaledDown(decided, masternode.name())) {
+                apply(masternode, stamped.get(), live, true);
+            } else if (stamped.isPresent()) {
+                apply(masternode, stamped.get(), live, false);
+                pod(masternode)
+                        .filter(pod -> !hasRevision(pod, stamped.get()))
+                        .filter(_ -> isStillAssigned(live.orElseThrow(), stamped.get()))
+                        .ifPresent(this::replace);
+            }
+        }
+    }
+
+    private static boolean isScaledDown(TimeNetworkStatus decided, String masternode) {
+        return Hibernation.isHibernated(decided, masternode)
+                || Repair.isRunningOn(Optional.ofNullable(decided.repair()), masternode);
+    }
+
+    /** Returns, by masternode name, the revisions whose Pods are equivalent to those of its assigned revision. */
+    Map<String, Set<String>> equivalentRevisions() {
+        Map<List<String>, Set<String>> known = new HashMap<>();
+        Map<String, Set<String>> alike = new HashMap<>();
+        for (MasternodeIdentity masternode : identity.all()) {
+            live(masternode)
+                    .flatMap(set -> Labels.find(set, Labels.REVISION))
+                    .map(stamped ->
+                            known.computeIfAbsent(
+                                    List.of(stamped, masternode.pool()),
+                                    _ -> revisions.equivalentTo(stamped, masternode.pool())))
+                    .ifPresent(same -> alike.put(masternode.name(), same));
+        }
+        return alike;
+    }
+
+    private Optional<Pod> pod(MasternodeIdentity masternode) {
+        return cluster.find(Pod.class, names.pod(masternode.name()));
+    }
+
+    private static boolean hasRevision(Pod pod, RevisionContent revision) {
+        return Labels.find(pod, Labels.REVISION).filter(revision.id()::equals).isPresent();
+    }
+
+    private boolean needsRestart(MasternodeIdentity masternode, Pod pod, Instant now) {
+        return RestartRequest.isPending(
+                pod,
+                live(masternode),
+                cluster.find(PersistentVolumeClaim.class, names.claim(masternode.name())),
+                now);
+    }
+
+    /** Reads from the API server, because the Pod may be newer than the cached StatefulSet. */
+    private boolean isStillAssigned(StatefulSet seen, RevisionContent revision) {
+        return applier.read(seen)
+                .flatMap(set -> Labels.find(set, Labels.REVISION))
+                .filter(revision.id()::equals)
+                .isPresent();
+    }
+
+    /** Deletes the Pod; the StatefulSet recreates it once it has terminated. */
+    private void replace(Pod pod) {
+        if (pod.getMetadata().getDeletionTimestamp() == null) {
+            applier.deletePod(pod.getMetadata().getName(), pod.getMetadata().getUid());
+        }
+    }
+
+    private void terminate(Pod pod) {
+        if (pod.getMetadata().getDeletionTimestamp() == null) {
+            applier.deletePodWithShortGrace(
+                    pod.getMetadata().getName(), pod.getMetadata().getUid());
+        }
+    }
+
+    private Optional<StatefulSet> live(MasternodeIdentity masternode) {
+        return cluster.find(StatefulSet.class, names.statefulSet(masternode.name()));
+    }
+
+    private void apply(
+            MasternodeIdentity masternode,
+            RevisionContent revision,
+            Optional<StatefulSet> live,
+            boolean isAsleep)
+            throws IncidentException {
+        Inputs inputs = inputs(masternode, revision, live, isAsleep);
+        applier.apply(inputs, () -> statefulSet(inputs), live);
+    }
+
+    private Inputs inputs(
+            MasternodeIdentity masternode,
+            RevisionContent revision,
+            Optional<StatefulSet> live,
+            boolean isAsleep)
+            throws IncidentException {
+        return new Inputs(
+                network.getMetadata().getUid(),
+                masternode,
+                revision,
+                claims.of(masternode, live),
+                identity.chain(),
+                isAsleep);
+    }
+
+    private StatefulSet statefulSet(Inputs inputs) {
+        return MasternodeStatefulSet.of(
+                network,
+                inputs.masternode(),
+                inputs.revision(),
+                inputs.claim(),
+                inputs.genesis(),
+                inputs.isAsleep());
+    }
+}

@@ -1,0 +1,198 @@
+package io.timecoin.operator.controller.jobs;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.RestoreSpec;
+import io.timecoin.crds.v1alpha1.status.RepairStep;
+import io.timecoin.operator.controller.apply.Applier;
+import io.timecoin.operator.controller.apply.Incident;
+import io.timecoin.operator.controller.apply.IncidentException;
+import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.resources.ConfigMaps;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Starts a network from a backup: one Job per masternode fills its volume. No masternode starts before all have the
+ * backup, since a quorum of empty ones would restart the chain from the genesis.
+ *
+ * <p>The Jobs run concurrently, so that the scheduler spreads them, and with them the volumes. A backup claim that only
+ * one host can mount would pull them all to that host. Then only the first Job mounts it, and serves the data to the
+ * others.
+ */
+public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier applier) {
+    /** Access modes with which Pods on any host can mount a claim. */
+    private static final Set<String> SHARED = Set.of("ReadWriteMany", "ReadOnlyMany");
+
+    /** Returns the restore of a network that has {@code spec.restore} and has never run. */
+    public static Optional<BackupRestore> of(
+            TimeNetwork network, ClusterView cluster, Applier applier) {
+        boolean hasRun =
+                !cluster.all(StatefulSet.class).isEmpty()
+                        || (network.getStatus() != null && network.getStatus().rollout() != null);
+        return Optional.ofNullable(network.getSpec().restore())
+                .filter(_ -> !hasRun)
+                .map(spec -> new BackupRestore(network, spec, applier));
+    }
+
+    /** Requires the original genesis. Must run before a new one is generated, which no backup would match. */
+    public void requireGenesis() throws IncidentException {
+        ConfigMap genesis = ConfigMaps.genesis(network, "");
+        if (network.getSpec().chain().join() == null && applier.read(genesis).isEmpty()) {
+            throw failed(
+                    "a backup holds no keys: apply the ConfigMap %s and the Secrets that you saved from the network"
+                            .formatted(genesis.getMetadata().getName()));
+        }
+    }
+
+    /**
+     * Advances the restore. It is skipped if a volume already existed, which may be newer than the backup.
+     *
+     * @param sets the planned StatefulSets of all masternodes
+     * @param image the operator's own, which transfers data between Pods; without it every Job mounts the backup claim
+     * @return a progress message; empty once the masternodes may start
+     */
+    public Optional<String> reconcile(List<StatefulSet> sets, Optional<String> image)
+            throws IncidentException {
+        List<StatefulSet> left = new ArrayList<>();
+        for (StatefulSet set : sets) {
+            Optional<String> restored =
+                    Labels.findAnnotation(
+                            applier.read(claim(set)).orElse(claim(set)), Labels.RESTORED);
+            if (restored.isEmpty()) {
+                return Optional.empty();
+            }
+            if (Boolean.parseBoolean(restored.get())) {
+                applier.deleteIfOwned(jobs().direct(set));
+            } else {
+                left.add(set);
+            }
+        }
+        if (left.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isShared =
+                backupClaim().getSpec().getAccessModes().stream().anyMatch(SHARED::contains);
+        if (image.isEmpty() || isShared || sets.size() == 1) {
+            restoreEach(left, jobs()::direct);
+        } else {
+            restoreThroughFirst(left, image.get());
+        }
+        return Optional.of(
+                "%d of %d masternodes are restored, waiting for Jobs: %s"
+                        .formatted(
+                                sets.size() - left.size(),
+                                sets.size(),
+                                MessageText.abbreviate(
+                                        left.stream()
+                                                .map(set -> names().restoreJob(masternode(set)))
+                                                .toList())));
+    }
+
+    private PersistentVolumeClaim backupClaim() throws IncidentException {
+        return applier.claim(spec.claimName())
+                .orElseThrow(() ->
+                        failed(
+                                "there is no PersistentVolumeClaim %s: correct spec.restore.claimName"
+                                        .formatted(spec.claimName())));
+    }
+
+    /** The first masternode is marked restored last, so it stays the source until the others are done. */
+    private void restoreThroughFirst(List<StatefulSet> left, String image)
+            throws IncidentException {
+        StatefulSet first = left.getFirst();
+        Optional<String> address =
+                run(first, jobs().source(first, image)).stream()
+                        .flatMap(job -> applier.podsOf(job).stream())
+                        .filter(Readiness::isPodReady)
+                        .map(pod -> pod.getStatus().getPodIP())
+                        .findFirst();
+        if (address.isPresent() && left.size() == 1) {
+            markRestored(first);
+        } else if (address.isPresent()) {
+            restoreEach(
+                    left.subList(1, left.size()),
+                    set -> jobs().fromSource(set, image, address.get()));
+        }
+    }
+
+    private void restoreEach(List<StatefulSet> sets, Function<StatefulSet, Job> jobOf)
+            throws IncidentException {
+        for (StatefulSet set : sets) {
+            if (run(set, jobOf.apply(set))
+                    .filter(job -> NodeJobs.step(job) == RepairStep.SUCCEEDED)
+                    .isPresent()) {
+                markRestored(set);
+            }
+        }
+    }
+
+    /** The live Job, created with its claim if need be; empty while an outdated one is being replaced. */
+    private Optional<Job> run(StatefulSet set, Job wanted) throws IncidentException {
+        Optional<Job> live = applier.read(wanted);
+        if (live.isEmpty()) {
+            applier.createOnce(claim(set));
+            return Optional.of(applier.createOnce(wanted));
+        }
+        Job job = live.get();
+        applier.requireOwned(job);
+        if (!Labels.findAnnotation(job, Labels.REPAIR)
+                .equals(Labels.findAnnotation(wanted, Labels.REPAIR))) {
+            applier.delete(job);
+            return Optional.empty();
+        }
+        if (NodeJobs.step(job) == RepairStep.FAILED) {
+            throw failed(
+                    "%s was not restored: %s; correct spec.restore, or delete Job %s to retry"
+                            .formatted(
+                                    masternode(set),
+                                    NodeJobs.failure(applier.podsOf(job)).orElse("its Job failed"),
+                                    job.getMetadata().getName()));
+        }
+        return live;
+    }
+
+    private void markRestored(StatefulSet set) {
+        applier.annotateUnconditionally(claim(set), Labels.RESTORED, "true");
+    }
+
+    private RestoreJobs jobs() {
+        return new RestoreJobs(network, spec);
+    }
+
+    /** Builds the claim as the StatefulSet would, so that the StatefulSet later uses it. */
+    private PersistentVolumeClaim claim(StatefulSet set) {
+        return set.getSpec()
+                .getVolumeClaimTemplates()
+                .getFirst()
+                .edit()
+                .editMetadata()
+                .withName(names().claim(masternode(set)))
+                .withNamespace(network.getMetadata().getNamespace())
+                .addToAnnotations(Labels.RESTORED, "false")
+                .endMetadata()
+                .build();
+    }
+
+    private static String masternode(StatefulSet set) {
+        return Labels.find(set, Labels.MASTERNODE).orElseThrow();
+    }
+
+    private Names names() {
+        return new Names(network.getMetadata().getName());
+    }
+
+    private static IncidentException failed(String message) {
+        return new IncidentException(Incident.Reason.RESTORE_FAILED, message);
+    }
+}

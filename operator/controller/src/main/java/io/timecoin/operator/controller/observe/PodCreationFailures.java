@@ -1,0 +1,48 @@
+package io.timecoin.operator.controller.observe;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * Finds out why a StatefulSet has no Pod. Kubernetes reports a rejection by a quota or policy only as an event, so
+ * without permission to read events nothing is found.
+ */
+public final class PodCreationFailures {
+    private final KubernetesClient client;
+
+    public PodCreationFailures(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** Returns the message of the StatefulSet's latest FailedCreate event. */
+    Optional<String> of(StatefulSet set) {
+        try {
+            return client
+                    .v1()
+                    .events()
+                    .inNamespace(set.getMetadata().getNamespace())
+                    .withField("involvedObject.uid", set.getMetadata().getUid())
+                    .withField("reason", "FailedCreate")
+                    .list()
+                    .getItems()
+                    .stream()
+                    .max(Comparator.comparing(PodCreationFailures::time))
+                    .map(Event::getMessage);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static String time(Event event) {
+        return Optional.ofNullable(event.getLastTimestamp())
+                .orElse(event.getMetadata().getCreationTimestamp());
+    }
+}

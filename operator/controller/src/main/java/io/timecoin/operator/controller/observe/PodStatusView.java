@@ -1,0 +1,174 @@
+package io.timecoin.operator.controller.observe;
+
+import static io.timecoin.operator.rollout.network.ContainerState.CRASH_LOOP;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.network.ContainerState.Running;
+import io.timecoin.operator.rollout.network.ContainerState.Stopped;
+import io.timecoin.operator.rollout.network.ContainerState.Waiting;
+import io.timecoin.operator.rollout.network.Instance;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Translates a Pod's status into the types of the rollout core. */
+record PodStatusView(Pod pod) {
+    /** Kubernetes messages are truncated to this many characters. */
+    private static final int MESSAGE_LENGTH = 160;
+
+    /** Waiting reason of a container that waits for earlier init containers. */
+    private static final String INITIALIZING = "PodInitializing";
+
+    Instance instance() {
+        return new Instance(
+                pod.getMetadata().getUid(),
+                Labels.find(pod, Labels.REVISION).orElse(""),
+                startedAt(),
+                container().map(ContainerStatus::getRestartCount).orElse(0));
+    }
+
+    boolean isReady() {
+        return !isTerminating() && hasCondition("Ready", "True");
+    }
+
+    /** Returns the host's zone, if the cluster labels Pods with it. */
+    Optional<String> zone() {
+        return Labels.find(pod, Hosts.ZONE);
+    }
+
+    /** Returns the host that the Pod is scheduled on. */
+    Optional<String> host() {
+        return Optional.ofNullable(pod.getSpec()).map(spec -> spec.getNodeName());
+    }
+
+    io.timecoin.operator.rollout.network.ContainerState state() {
+        if (isTerminating()) {
+            return new Waiting("Terminating");
+        }
+        String phase = pod.getStatus() == null ? "Pending" : pod.getStatus().getPhase();
+        if ("Failed".equals(phase) || "Succeeded".equals(phase)) {
+            return new Stopped(
+                    Optional.ofNullable(pod.getStatus().getReason()).orElse("the Pod ended"));
+        }
+        Optional<ContainerState> own = container().map(ContainerStatus::getState);
+        if (own.map(ContainerState::getRunning).isPresent()) {
+            return new Running();
+        }
+        return blockedInitContainer()
+                .or(() -> container().filter(status -> status.getState() != null))
+                .map(PodStatusView::waiting)
+                .orElseGet(() -> new Waiting(schedulingReason()));
+    }
+
+    /** Returns the init container that cannot start, if any. */
+    private Optional<ContainerStatus> blockedInitContainer() {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getInitContainerStatuses().stream())
+                .filter(status -> status.getState() != null)
+                .filter(status -> status.getState().getWaiting() != null)
+                .filter(status -> !INITIALIZING.equals(status.getState().getWaiting().getReason()))
+                .findFirst();
+    }
+
+    /** Whether the node's process runs; a terminating Pod may keep running for minutes. */
+    boolean isRunning() {
+        return state() instanceof Running
+                || (isTerminating()
+                        && container()
+                                .map(ContainerStatus::getState)
+                                .filter(state -> state.getRunning() != null)
+                                .isPresent());
+    }
+
+    private static Waiting waiting(ContainerStatus status) {
+        ContainerStateWaiting waiting = status.getState().getWaiting();
+        if (waiting == null) {
+            return new Waiting("Restarting");
+        }
+        String reason = Optional.ofNullable(waiting.getReason()).orElse("Waiting");
+        String message = reason.equals(CRASH_LOOP) ? lastTermination(status) : waiting.getMessage();
+        return new Waiting(
+                Names.CONTAINER.equals(status.getName())
+                        ? withMessage(reason, message)
+                        : withMessage(
+                                reason,
+                                "container %s%s"
+                                        .formatted(
+                                                status.getName(),
+                                                message == null ? "" : ": " + message)));
+    }
+
+    /** Describes the container's last termination, which is more useful than the kubelet's back-off message. */
+    private static @Nullable String lastTermination(ContainerStatus status) {
+        ContainerStateTerminated ended =
+                status.getLastState() == null ? null : status.getLastState().getTerminated();
+        if (ended == null) {
+            return null;
+        }
+        String message =
+                Optional.ofNullable(ended.getMessage()).map(text -> ": " + text).orElse("");
+        return "it ended last with exit code %d (%s)%s"
+                .formatted(ended.getExitCode(), ended.getReason(), message);
+    }
+
+    private String schedulingReason() {
+        return conditions("PodScheduled")
+                .filter(placed -> "False".equals(placed.getStatus()))
+                .findFirst()
+                .map(placed -> withMessage("Unschedulable", placed.getMessage()))
+                .orElse("ContainerCreating");
+    }
+
+    /** Appends the scheduler's or kubelet's message to the reason. */
+    private static String withMessage(String reason, @Nullable String message) {
+        if (message == null || message.isBlank()) {
+            return reason;
+        }
+        String line = message.strip().replaceAll("\\s+", " ");
+        return reason
+                + ": "
+                + (line.length() > MESSAGE_LENGTH ? line.substring(0, MESSAGE_LENGTH) + "…" : line);
+    }
+
+    /** Returns when the running container started, or else when the Pod was created. */
+    private Instant startedAt() {
+        return container()
+                .map(ContainerStatus::getState)
+                .map(ContainerState::getRunning)
+                .map(running -> Instant.parse(running.getStartedAt()))
+                .orElseGet(this::createdAt);
+    }
+
+    Instant createdAt() {
+        return Instant.parse(pod.getMetadata().getCreationTimestamp());
+    }
+
+    private boolean isTerminating() {
+        return pod.getMetadata().getDeletionTimestamp() != null;
+    }
+
+    private Optional<ContainerStatus> container() {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getContainerStatuses().stream())
+                .filter(container -> Names.CONTAINER.equals(container.getName()))
+                .findFirst();
+    }
+
+    private boolean hasCondition(String type, String status) {
+        return conditions(type).map(PodCondition::getStatus).anyMatch(status::equals);
+    }
+
+    private Stream<PodCondition> conditions(String type) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(known -> known.getConditions().stream())
+                .filter(condition -> type.equals(condition.getType()));
+    }
+}

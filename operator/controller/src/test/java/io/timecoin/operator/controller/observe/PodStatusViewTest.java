@@ -1,0 +1,69 @@
+package io.timecoin.operator.controller.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.timecoin.operator.rollout.network.ContainerState.Running;
+import io.timecoin.operator.rollout.network.ContainerState.Waiting;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What keeps a masternode from running is told, also where it is a container before the node. */
+class PodStatusViewTest {
+    private static final String NODE_WAITS =
+            "{name: node, state: {waiting: {reason: PodInitializing}}}";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "waiting: {reason: ErrImagePull, message: not found} | ErrImagePull: container proxy: not found",
+                "waiting: {reason: CreateContainerConfigError} | CreateContainerConfigError: container proxy",
+                "waiting: {reason: PodInitializing} | PodInitializing",
+                "running: {startedAt: '2026-01-01T00:00:00Z'} | PodInitializing"
+            })
+    void aContainerBeforeTheNode(String state, String reason) {
+        assertThat(pod("{name: proxy, state: {%s}}".formatted(state), NODE_WAITS).state())
+                .isEqualTo(new Waiting(reason));
+    }
+
+    @Test
+    void aContainerThatEndsAgainAndAgainIsToldWithItsEnd() {
+        String crashing =
+                "{name: proxy, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 3, reason: Error}}}";
+
+        assertThat(pod(crashing, NODE_WAITS).state())
+                .isEqualTo(
+                        new Waiting(
+                                "CrashLoopBackOff: container proxy: it ended last with exit code 3 (Error)"));
+    }
+
+    @Test
+    void aNodeThatRunsDoesSoWhateverItsSidecarDoes() {
+        assertThat(
+                        pod(
+                                        "{name: proxy, state: {waiting: {reason: CrashLoopBackOff}}}",
+                                        "{name: node, state: {running: {startedAt: '2026-01-01T00:00:00Z'}}}")
+                                .state())
+                .isEqualTo(new Running());
+    }
+
+    private static PodStatusView pod(String before, String node) {
+        return new PodStatusView(
+                new KubernetesSerialization()
+                        .unmarshal(
+                                """
+                                apiVersion: v1
+                                kind: Pod
+                                metadata: {name: testnet-gold-0-0}
+                                status:
+                                  phase: Pending
+                                  initContainerStatuses: [%s]
+                                  containerStatuses: [%s]
+                                """
+                                        .formatted(before, node),
+                                Pod.class));
+    }
+}

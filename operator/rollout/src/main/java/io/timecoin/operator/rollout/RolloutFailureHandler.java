@@ -1,0 +1,80 @@
+package io.timecoin.operator.rollout;
+
+import io.timecoin.crds.v1alpha1.spec.FailureAction;
+import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
+import io.timecoin.crds.v1alpha1.status.RolloutOutcome;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.Transition;
+import java.util.List;
+
+/**
+ * Handles a failed rollout (rollouts.md, When it fails).
+ *
+ * <ol>
+ *   <li>Its revision is not retried.
+ *   <li>A failed rollback stops, and so does a first rollout, which has nothing to roll back to.
+ *   <li>The rollout pauses with {@code onFailure: Pause}, or if it timed out without a known fault.
+ *   <li>Otherwise the upgraded masternodes roll back to the stable revision, all at once if the chain has halted.
+ * </ol>
+ */
+final class RolloutFailureHandler {
+    private RolloutFailureHandler() {}
+
+    static Transition handle(ReconcileContext context, Transition.Fail fail) {
+        return context.isRollback()
+                ? handleRollback(context, fail.reason())
+                : handleRollout(context, fail);
+    }
+
+    private static Transition handleRollout(ReconcileContext context, Transition.Fail fail) {
+        RolloutStatus rollout = context.current();
+        context.change(next -> next.failure(fail.reason()));
+        context.fail(rollout.revision());
+        String where =
+                rollout.wave() == 0
+                        ? "before its first wave"
+                        : "in wave %d of %d".formatted(rollout.wave(), rollout.waves());
+        context.emit(
+                EventReason.ROLLOUT_FAILED,
+                "%s failed %s: %s".formatted(rollout.image(), where, fail.reason()));
+        boolean canReturn =
+                context.stable()
+                        .filter(stable -> !stable.id().equals(rollout.revision()))
+                        .isPresent();
+        boolean pause = context.input().spec().rollout().onFailure() == FailureAction.PAUSE;
+        if (fail.onlyUnknown() || (pause && canReturn)) {
+            RolloutEnd.end(context, RolloutStep.PAUSED, RolloutOutcome.PAUSED);
+            context.emit(
+                    EventReason.ROLLOUT_PAUSED,
+                    "the rollout is stopped until the spec changes; set rollout.restartAt to retry");
+            return new Transition.Wait();
+        }
+        if (!canReturn) {
+            return RolloutEnd.end(context, RolloutStep.FAILED, RolloutOutcome.FAILED);
+        }
+        RolloutStrategy strategy =
+                context.input().isHalted() ? RolloutStrategy.ALL_AT_ONCE : RolloutStrategy.PARALLEL;
+        context.change(next ->
+                next.step(RolloutStep.ROLLING_BACK)
+                        .strategy(strategy)
+                        .wave(0)
+                        .waves(0)
+                        .upgrading(List.of())
+                        .deadlineAt(null));
+        return new Transition.NextWave();
+    }
+
+    private static Transition handleRollback(ReconcileContext context, String reason) {
+        String image = context.target().image();
+        String both = context.current().failure() + "; then the rollback failed: " + reason;
+        context.change(next -> next.failure(both));
+        RolloutEnd.end(context, RolloutStep.FAILED, RolloutOutcome.FAILED);
+        context.emit(
+                EventReason.ROLLBACK_FAILED,
+                "%s could not be restored: %s".formatted(image, reason));
+        return new Transition.Wait();
+    }
+}

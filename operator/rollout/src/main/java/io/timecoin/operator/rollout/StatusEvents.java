@@ -1,0 +1,128 @@
+package io.timecoin.operator.rollout;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.timecoin.crds.v1alpha1.TimeSpan;
+import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.HibernationStatus;
+import io.timecoin.crds.v1alpha1.status.HibernationStep;
+import io.timecoin.crds.v1alpha1.status.RolloutRecord;
+import io.timecoin.crds.v1alpha1.status.StandbyStatus;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Emits one event for each change between two statuses that no rollout step reports, such as a lost quorum. */
+final class StatusEvents {
+    /** Events that are emitted when a condition first has the same reason. */
+    private static final List<EventReason> CONDITION_EVENTS =
+            List.of(
+                    EventReason.MEMBERS_SILENT,
+                    EventReason.PEER_FLAPPING,
+                    EventReason.NOT_A_MASTERNODE,
+                    EventReason.COLLATERAL_MISSING,
+                    EventReason.UNCONFIRMED,
+                    EventReason.ENDORSEMENT_MISSING,
+                    EventReason.ABSENT_VOTER_SEATED,
+                    EventReason.OBJECT_REFUSED);
+
+    private StatusEvents() {}
+
+    static void emit(ReconcileContext context, TimeNetworkStatus next) {
+        TimeNetworkStatus previous = context.input().previous();
+        emitHibernationEvents(context, previous, next);
+        emitSeatEvents(context, previous);
+        if (next.hibernation() == null
+                && lacksQuorum(next) != lacksQuorum(previous)
+                && (hasLostQuorum(next) || hasLostQuorum(previous))) {
+            context.emit(
+                    lacksQuorum(next) ? EventReason.QUORUM_LOST : EventReason.QUORUM_REGAINED,
+                    QuorumBudget.describe(context.network()));
+        }
+        for (EventReason reason : CONDITION_EVENTS) {
+            if (conditionMessage(previous, reason).isEmpty()) {
+                conditionMessage(next, reason).ifPresent(message -> context.emit(reason, message));
+            }
+        }
+    }
+
+    private static void emitSeatEvents(ReconcileContext context, TimeNetworkStatus previous) {
+        Network network = context.network();
+        ChainStatus before = previous.chain();
+        if (before == null || before.seats() == null || network.head().isEmpty()) {
+            return;
+        }
+        for (StandbyStatus standby : before.seats().waiting()) {
+            findOwn(network, standby.nodeId())
+                    .filter(network::isVoter)
+                    .ifPresent(one ->
+                            context.emit(
+                                    EventReason.MASTERNODE_SEATED,
+                                    one.name() + " has a seat; " + QuorumBudget.describe(network)));
+        }
+        for (ChainMemberStatus voter : before.masternodes()) {
+            findOwn(network, voter.nodeId())
+                    .filter(network::isStandby)
+                    .ifPresent(one ->
+                            context.emit(
+                                    EventReason.MASTERNODE_UNSEATED,
+                                    one.name()
+                                            + " lost its seat for silence; it is seated again after it has followed the chain for an hour"));
+        }
+    }
+
+    private static Optional<Masternode> findOwn(Network network, String nodeId) {
+        return network
+                .masternodes(one -> network.nodeId(one).filter(nodeId::equals).isPresent())
+                .stream()
+                .findFirst();
+    }
+
+    private static void emitHibernationEvents(
+            ReconcileContext context, TimeNetworkStatus previous, TimeNetworkStatus next) {
+        HibernationStatus before = previous.hibernation();
+        HibernationStatus now = next.hibernation();
+        if (before != null && now == null) {
+            context.emit(EventReason.AWAKE, QuorumBudget.describe(context.network()));
+        } else if (now != null
+                && now.step() == HibernationStep.ASLEEP
+                && (before == null || before.step() != now.step())) {
+            context.emit(
+                    EventReason.HIBERNATED,
+                    "no masternode runs; the chain is kept at height "
+                            + context.input().chain().status().height());
+        }
+    }
+
+    private static boolean lacksQuorum(TimeNetworkStatus status) {
+        ChainStatus chain = status.chain();
+        return chain != null && chain.quorumLostSince() != null;
+    }
+
+    /** A network that starts or joins lacks a quorum too, but cannot have lost one before its first rollout ended. */
+    private static boolean hasLostQuorum(TimeNetworkStatus status) {
+        Instant since = status.chain() == null ? null : status.chain().quorumLostSince();
+        return since != null
+                && status.stable() != null
+                && status.history().stream().anyMatch(rollout -> hadEnded(rollout, since));
+    }
+
+    private static boolean hadEnded(RolloutRecord rollout, Instant at) {
+        Instant started = rollout.startedAt();
+        TimeSpan took = rollout.duration();
+        return started == null || took == null || started.plus(took.duration()).isBefore(at);
+    }
+
+    private static Optional<String> conditionMessage(TimeNetworkStatus status, EventReason reason) {
+        return status.conditions().stream()
+                .filter(one -> one.getReason().equals(reason.text()))
+                .map(Condition::getMessage)
+                .findFirst();
+    }
+}

@@ -1,0 +1,196 @@
+package io.timecoin.operator.rollout.gates;
+
+import io.timecoin.crds.v1alpha1.spec.GatesSpec;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.GateBaseline;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.rollout.network.Instance;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.Revision;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Holds the input of one gate evaluation.
+ *
+ * @param target the revision that the masternodes must run
+ * @param checked names of the masternodes to check: the wave, or all in the final gate, without the excused ones
+ * @param proven the checked masternodes that passed an earlier wave, and still serve as a reference for the others
+ * @param comparesWithinWave whether the checked masternodes are compared with each other rather than with those on the old
+ *     revision, as when all restart at once
+ * @param isFinalGate whether this is the final gate
+ * @param baseline the start of the measurement; empty until the checked masternodes are ready
+ */
+public record GateContext(
+        TimeNetworkSpec spec,
+        Network network,
+        Revision target,
+        Set<String> checked,
+        Set<String> proven,
+        boolean comparesWithinWave,
+        boolean isFinalGate,
+        Optional<GateBaseline> baseline,
+        Instant now) {
+
+    /** Creates a context without proven masternodes. */
+    public GateContext(
+            TimeNetworkSpec spec,
+            Network network,
+            Revision target,
+            Set<String> checked,
+            boolean comparesWithinWave,
+            boolean isFinalGate,
+            Optional<GateBaseline> baseline,
+            Instant now) {
+        this(
+                spec,
+                network,
+                target,
+                checked,
+                Set.of(),
+                comparesWithinWave,
+                isFinalGate,
+                baseline,
+                now);
+    }
+
+    /** Returns a copy that checks all these masternodes, and treats the added ones as proven. */
+    public GateContext widenedTo(Set<String> all) {
+        Set<String> others = new TreeSet<>(all);
+        others.removeAll(checked);
+        return new GateContext(
+                spec, network, target, all, others, comparesWithinWave, isFinalGate, baseline, now);
+    }
+
+    public GateContext withoutBaseline() {
+        return new GateContext(
+                spec,
+                network,
+                target,
+                checked,
+                comparesWithinWave,
+                isFinalGate,
+                Optional.empty(),
+                now);
+    }
+
+    /** Returns a copy with a backdated baseline, so that one evaluation can use recent blocks and connection ages. */
+    public GateContext withBackdatedBaseline() {
+        GatesSpec gates = spec.rollout().gates();
+        GateBaseline current =
+                Baselines.capture(
+                        this, Math.max(0, network.height() - gates.blocks().minAdvance()));
+        GateBaseline from =
+                new GateBaseline(
+                        now.minus(gates.handshakes().stableFor().duration()),
+                        current.height(),
+                        network.missedSlots(),
+                        current.handshakes(),
+                        current.failedHandshakes());
+        return new GateContext(
+                spec,
+                network,
+                target,
+                checked,
+                comparesWithinWave,
+                isFinalGate,
+                Optional.of(from),
+                now);
+    }
+
+    List<Masternode> members() {
+        return network.masternodes(this::isChecked);
+    }
+
+    /** Returns the Pods or processes of the checked masternodes. */
+    public Stream<Instance> instances() {
+        return members().stream().flatMap(one -> one.instance().stream());
+    }
+
+    /** Returns the checked voters; only they sign. */
+    List<Masternode> signers() {
+        return network.masternodes(one -> isChecked(one) && network.isVoter(one));
+    }
+
+    /** Returns the own voters that a checked one must be connected to: the live ones and the checked ones. */
+    List<Masternode> mesh() {
+        return network.masternodes(
+                other -> network.isVoter(other) && (network.isLive(other) || isChecked(other)));
+    }
+
+    /** Returns the nodes whose blocks are compared: all live ones and all checked ones. */
+    List<Masternode> witnesses() {
+        return network.masternodes(other -> network.isLive(other) || isChecked(other));
+    }
+
+    /**
+     * Whether missing blocks are the fault of other owners: the shared chain has a quorum without the checked
+     * masternodes, or lacks one even with all own voters.
+     */
+    boolean isExternalFault() {
+        if (!network.isShared()) {
+            return false;
+        }
+        long judgedLive = signers().stream().filter(network::isLive).count();
+        return network.lacksExternalVoters()
+                || network.live() - judgedLive >= network.quorum().votes();
+    }
+
+    /** Whether a masternode is checked for the first time, and so is no reference for the others. */
+    boolean isNew(Masternode masternode) {
+        return isChecked(masternode) && !proven.contains(masternode.name());
+    }
+
+    boolean isChecked(Masternode masternode) {
+        return checked.contains(masternode.name());
+    }
+
+    /** How long ago the baseline was taken. */
+    public Duration sinceBaseline() {
+        return baseline.map(from -> Duration.between(from.at(), now)).orElse(Duration.ZERO);
+    }
+
+    /** Applies a check to each checked masternode, and returns the first verdict that does not pass. */
+    Verdict checkEach(Function<Masternode, Verdict> gate) {
+        return firstProblem(members(), gate);
+    }
+
+    /** Like {@link #checkEach}, for the masternodes' statuses; a missing status gives an unknown verdict. */
+    Verdict checkEachStatus(StatusCheck gate) {
+        return checkEach(masternode ->
+                network.statusOf(masternode)
+                        .map(status -> gate.check(masternode, status))
+                        .orElseGet(() -> noResponse(masternode)));
+    }
+
+    /** Like {@link #checkEachStatus}, but checks only the statuses of voters. */
+    Verdict checkEachVoter(StatusCheck gate) {
+        return checkEachStatus((masternode, status) ->
+                network.isVoter(masternode) ? gate.check(masternode, status) : Verdict.pass());
+    }
+
+    static <T> Verdict firstProblem(List<T> subjects, Function<T, Verdict> gate) {
+        return subjects.stream()
+                .map(gate)
+                .filter(verdict -> !(verdict instanceof Verdict.Pass))
+                .findFirst()
+                .orElse(Verdict.pass());
+    }
+
+    private static Verdict noResponse(Masternode masternode) {
+        return Verdict.unknown(masternode.name() + " does not answer");
+    }
+
+    /** A check of one masternode's status. */
+    @FunctionalInterface
+    interface StatusCheck {
+        Verdict check(Masternode masternode, NodeStatus status);
+    }
+}

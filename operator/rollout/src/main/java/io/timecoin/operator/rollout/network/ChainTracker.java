@@ -1,0 +1,137 @@
+package io.timecoin.operator.rollout.network;
+
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.node.status.NodeStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the chain across reconciles. Facts that one poll cannot show, such as when blocks stopped, are carried in the
+ * status.
+ *
+ * @param status the chain status to store
+ * @param lacksQuorum whether no block can be decided, even if all unreachable masternodes are live
+ */
+public record ChainTracker(ChainStatus status, ChainLiveness liveness, boolean lacksQuorum) {
+
+    /** The grace period for a lost quorum, which covers a host restart or a switch failure. */
+    private static final Duration QUORUM_GRACE_PERIOD = Duration.ofSeconds(10);
+
+    /** Time for several rounds with dead leaders, whose timeouts double up to 8 s (consensus.md, Blocks). */
+    private static final Duration ROUNDS_GRACE_PERIOD = Duration.ofSeconds(30);
+
+    /** With long intervals a halt is reported this long after the slot, not a whole interval later. */
+    private static final Duration MAX_LATENESS = Duration.ofMinutes(2);
+
+    /**
+     * Updates the stored chain status with a new observation.
+     *
+     * @param interval the block interval
+     */
+    public static ChainTracker update(
+            Network network, Optional<ChainStatus> known, Duration interval, Instant now) {
+        ChainStatus next =
+                new ChainStatus(
+                        network.head().isPresent()
+                                ? network.height()
+                                : known.map(ChainStatus::height).orElse(0L),
+                        network.head()
+                                .map(status -> status.chain().headHash())
+                                .or(() -> known.map(ChainStatus::headHash))
+                                .orElse(null),
+                        network.headSlot()
+                                .or(() -> known.map(ChainStatus::lastBlockTime))
+                                .orElse(null),
+                        advancedAt(network, known, now),
+                        network.quorum().members(),
+                        network.quorum().votes(),
+                        quorumLostSince(network, known, now),
+                        network.head().isPresent()
+                                ? network.missedSlots()
+                                : known.map(ChainStatus::missedSlots).orElse(0L),
+                        network.head()
+                                .flatMap(NodeStatus::join)
+                                .or(() -> known.map(ChainStatus::join))
+                                .orElse(null));
+        return new ChainTracker(
+                next, evaluateLiveness(network, next, interval, now), network.lacksQuorum());
+    }
+
+    /** Whether the quorum has been lost for at least this long. */
+    public boolean hasLackedQuorumFor(Duration time, Instant now) {
+        Instant since = status.quorumLostSince();
+        return lacksQuorum && since != null && !now.isBefore(since.plus(time));
+    }
+
+    /**
+     * The slot of the newest block, if it lies in the future and no block has come for longer than an interval. While blocks
+     * come, it is the observer's clock that may be wrong.
+     */
+    public Optional<Instant> aheadOfClockUntil(Duration interval, Instant now) {
+        Instant advancedAt = status.advancedAt();
+        Duration tolerance = NodeStatus.Chain.CLOCK_TOLERANCE;
+        boolean waits =
+                status.height() > 0
+                        && advancedAt != null
+                        && now.isAfter(advancedAt.plus(interval).plus(tolerance));
+        return Optional.ofNullable(status.lastBlockTime())
+                .filter(slot -> waits && slot.isAfter(now.plus(tolerance)));
+    }
+
+    /** Unreachable masternodes may be live or not, so a lost quorum counts as regained only when it is observed. */
+    private static @Nullable Instant quorumLostSince(
+            Network network, Optional<ChainStatus> known, Instant now) {
+        Optional<Instant> before = known.map(ChainStatus::quorumLostSince);
+        if (network.lacksQuorum()) {
+            return before.orElse(now);
+        }
+        return network.live() < network.quorum().votes() ? before.orElse(null) : null;
+    }
+
+    private static Instant advancedAt(Network network, Optional<ChainStatus> known, Instant now) {
+        long before = known.map(ChainStatus::height).orElse(0L);
+        return network.height() > before ? now : known.map(ChainStatus::advancedAt).orElse(now);
+    }
+
+    /** Returns the state for a network that is hibernated or resuming, where missing blocks are not a halt. */
+    public ChainTracker whileHibernated() {
+        return new ChainTracker(
+                new ChainStatus(
+                        status.height(),
+                        status.headHash(),
+                        status.lastBlockTime(),
+                        status.advancedAt(),
+                        status.members(),
+                        status.quorum(),
+                        null,
+                        status.missedSlots()),
+                ChainLiveness.LIVE,
+                false);
+    }
+
+    private static ChainLiveness evaluateLiveness(
+            Network network, ChainStatus status, Duration interval, Instant now) {
+        Instant lostSince = network.lacksQuorum() ? status.quorumLostSince() : null;
+        if (lostSince != null && !now.isBefore(lostSince.plus(QUORUM_GRACE_PERIOD))) {
+            return ChainLiveness.HALTED;
+        }
+        if (network.isSeenByEnough() && isOverdue(status, interval, now)) {
+            return ChainLiveness.HALTED;
+        }
+        return lostSince != null ? ChainLiveness.DOUBTFUL : ChainLiveness.LIVE;
+    }
+
+    /** Whether the chain, even one that is catching up, has stalled beyond its next slot and a grace period. */
+    private static boolean isOverdue(ChainStatus status, Duration interval, Instant now) {
+        Instant last = status.advancedAt();
+        Instant slot = status.lastBlockTime();
+        if (last == null) {
+            return false;
+        }
+        Instant from = slot != null && slot.isAfter(last) ? slot : last;
+        Duration late = interval.compareTo(MAX_LATENESS) < 0 ? interval : MAX_LATENESS;
+        return now.isAfter(from.plus(interval).plus(late).plus(ROUNDS_GRACE_PERIOD));
+    }
+}

@@ -1,9 +1,0 @@
-package io.timecoin.operator.rollout.network;
-
-/**
- * Describes why a masternode cannot be registered or deregistered yet.
- *
- * @param lacksCoins whether a user must send funds; any other cause is retried
- * @param words a human-readable description of what it waits for
- */
-public record Obstacle(boolean lacksCoins, String words) {}

@@ -1,8 +1,0 @@
-package io.timecoin.operator.rollout.pass;
-
-/**
- * A human-readable event about a decision.
- *
- * @param message one sentence with what happened, the masternode, and the measured and expected values
- */
-public record RolloutEvent(EventReason reason, String message) {}

@@ -1,5 +1,0 @@
-/** Contains the input, working state, safety checks, actions and events of one reconcile. */
-@NullMarked
-package io.timecoin.operator.rollout.pass;
-
-import org.jspecify.annotations.NullMarked;

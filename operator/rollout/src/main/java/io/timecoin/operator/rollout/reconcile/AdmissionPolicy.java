@@ -1,0 +1,35 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.crds.v1alpha1.spec.ChainSpec;
+import io.timecoin.crds.v1alpha1.spec.Tier;
+import java.util.Optional;
+
+/** Applies the admission rule of the genesis, which permanently fixes the tiers that may join and leave. */
+public final class AdmissionPolicy {
+    private AdmissionPolicy() {}
+
+    /** Explains why masternodes of a tier cannot join or leave, and what to do; empty if they can. */
+    public static Optional<String> refusal(ChainSpec chain, Tier tier, boolean joins) {
+        if (tier == Tier.NONE) {
+            return Optional.empty();
+        }
+        return switch (chain.admission()) {
+            case CLOSED ->
+                    Optional.of(
+                            chain.join() != null
+                                    ? "the genesis of the joined chain admits no more masternodes:"
+                                            + " these nodes only follow it"
+                                    : "masternodes cannot join or leave because spec.chain.admission"
+                                            + " is Closed: revert replicas, or create a network with"
+                                            + " another admission");
+            case COLLATERAL ->
+                    joins && tier == Tier.FREE
+                            ? Optional.of(
+                                    "Free masternodes cannot join because spec.chain.admission is"
+                                            + " Collateral: revert replicas, and scale up another"
+                                            + " pool")
+                            : Optional.empty();
+            case FREE -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,81 @@
+package io.timecoin.operator.rollout.reconcile;
+
+/** Lists the reasons of rollout events. {@link #text()} is the reason of the Kubernetes event. */
+public enum EventReason {
+    /** The rollout of a spec change has started. */
+    ROLLOUT_STARTED("RolloutStarted", false),
+    /** Masternodes of a wave are about to be replaced. */
+    WAVE_STARTED("WaveStarted", false),
+    /** The masternodes of a wave passed every gate. */
+    WAVE_PASSED("WavePassed", false),
+    /** The canaries have passed, and the rollout holds. */
+    ROLLOUT_HELD("RolloutHeld", false),
+    /** The rollout continues after its hold. */
+    ROLLOUT_PROMOTED("RolloutPromoted", false),
+    /** The whole network runs the new revision and passed its gates. */
+    ROLLOUT_COMPLETE("RolloutComplete", false),
+    /** The spec changed before the rollout was done. */
+    ROLLOUT_SUPERSEDED("RolloutSuperseded", false),
+    /** A wave exceeded its deadline, or a gate failed permanently. */
+    ROLLOUT_FAILED("RolloutFailed", true),
+    /** After a failure nothing more is replaced until the spec changes. */
+    ROLLOUT_PAUSED("RolloutPaused", true),
+    /** The network runs the stable revision again. */
+    ROLLED_BACK("RolledBack", true),
+    /** The stable revision could not be restored. */
+    ROLLBACK_FAILED("RollbackFailed", true),
+    /** A container is running, but does not respond like a masternode. */
+    NOT_A_MASTERNODE("NotAMasternode", true),
+    /** {@code maxUnavailable} exceeds the quorum's fault tolerance. */
+    BUDGET_CLAMPED("BudgetClamped", true),
+    /** Every pool prunes the old blocks that a new masternode would need. */
+    HISTORY_PRUNED("HistoryPruned", true),
+    /** A masternode was registered. */
+    MASTERNODE_JOINED("MasternodeJoined", false),
+    /** A masternode was deregistered. */
+    MASTERNODE_LEFT("MasternodeLeft", false),
+    /** A standby of the network became a voter. */
+    MASTERNODE_SEATED("MasternodeSeated", false),
+    /** A voter of the network has lost its seat and is a standby. */
+    MASTERNODE_UNSEATED("MasternodeUnseated", true),
+    /** Other owners have to endorse a standby of the network. */
+    ENDORSEMENT_MISSING("EndorsementMissing", true),
+    /** One of the last four voters is absent. */
+    ABSENT_VOTER_SEATED("AbsentVoterSeated", true),
+    /** A masternode cannot be registered: there are no coins to lock. */
+    COLLATERAL_MISSING("CollateralMissing", true),
+    /** The platform refuses to create a masternode. */
+    OBJECT_REFUSED("ObjectRefused", true),
+    /** A large scale-down needs confirmation. */
+    UNCONFIRMED("Unconfirmed", true),
+    /** Fewer masternodes are live than a block needs. */
+    QUORUM_LOST("QuorumLost", true),
+    /** The network is hibernated: all masternodes have stopped. */
+    HIBERNATED("Hibernated", false),
+    /** The network has resumed from hibernation. */
+    AWAKE("Awake", false),
+    /** Connections to a peer keep dropping within a minute. */
+    PEER_FLAPPING("PeerFlapping", true),
+    /** Enough masternodes are live again. */
+    QUORUM_REGAINED("QuorumRegained", false),
+    /** The chain advances, but some masternodes do not sign its blocks. */
+    MEMBERS_SILENT("MembersSilent", true);
+
+    private final String text;
+    private final boolean warning;
+
+    EventReason(String text, boolean warning) {
+        this.text = text;
+        this.warning = warning;
+    }
+
+    /** The reason in CamelCase. */
+    public String text() {
+        return text;
+    }
+
+    /** Whether manual action may be needed, which gives the Kubernetes event the type Warning. */
+    public boolean isWarning() {
+        return warning;
+    }
+}

@@ -1,0 +1,43 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.crds.v1alpha1.status.HoldStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Interprets the annotation that promotes a rollout held at its canaries. Its value is the revision. The same revision
+ * can be rolled out twice, so a value that predates the rollout is ignored, and a new one may add {@code @} and any
+ * text.
+ */
+public final class Promotions {
+    public static final String ANNOTATION = "time-coin.io/promote";
+
+    /** Why a request to promote is refused. */
+    public static final String NOTHING_HELD =
+            "no rollout holds at its canaries: there is nothing to promote";
+
+    private Promotions() {}
+
+    /** The hold of a rollout, while it lasts. */
+    public static Optional<HoldStatus> hold(RolloutStatus rollout) {
+        return Optional.ofNullable(rollout.hold())
+                .filter(hold ->
+                        hold.promotedAt() == null && rollout.step() == RolloutStep.UPGRADING);
+    }
+
+    /** A value of the annotation that promotes this rollout. */
+    public static String valueFor(RolloutStatus rollout) {
+        return rollout.revision().equals(rollout.stalePromotion())
+                ? rollout.revision() + "@" + rollout.startedAt().getEpochSecond()
+                : rollout.revision();
+    }
+
+    /** Whether a network's annotations promote this rollout. */
+    public static boolean isPromoted(RolloutStatus rollout, Map<String, String> annotations) {
+        String value = annotations.getOrDefault(ANNOTATION, "");
+        return !value.equals(rollout.stalePromotion())
+                && (value.equals(rollout.revision()) || value.startsWith(rollout.revision() + "@"));
+    }
+}

@@ -1,0 +1,103 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides which masternodes may restart now: never more live voters than the quorum can tolerate losing. */
+public final class QuorumBudget {
+    /** An upper bound for a restart, even on a slow host. No voter is stopped when a block is due sooner. */
+    private static final Duration RESTART_TIME = Duration.ofSeconds(30);
+
+    private QuorumBudget() {}
+
+    /**
+     * Returns the pending masternodes that may be replaced now. One that the quorum does not need qualifies at any
+     * time, the others right after a block and only while more than q voters are live. The order is preserved, so that
+     * two operator leaders with different views choose overlapping rather than disjoint sets.
+     */
+    public static List<Masternode> allowed(ReconcileContext context, List<Masternode> pending) {
+        Network network = context.network();
+        int spare = isBlockDue(context) ? 0 : network.live() - network.quorum().votes();
+        List<Masternode> allowed = new ArrayList<>();
+        for (Masternode masternode : pending) {
+            if (network.isFreeToReplace(masternode)) {
+                allowed.add(masternode);
+            } else if (spare > 0) {
+                allowed.add(masternode);
+                spare--;
+            }
+        }
+        return allowed;
+    }
+
+    /**
+     * Whether restarts should wait because the next block is imminent or being decided. A wave waits at most two
+     * intervals, and not at all for a chain that is behind its schedule.
+     */
+    public static boolean isBlockDue(ReconcileContext context) {
+        Duration interval = context.input().blockInterval();
+        Instant began = context.current().waveStartedAt();
+        boolean waitedLong =
+                began != null && context.now().isAfter(began.plus(interval.multipliedBy(2)));
+        if (waitedLong || context.network().headSlot().isEmpty()) {
+            return false;
+        }
+        Duration left = untilNextBlock(context).orElseThrow();
+        Duration half = interval.dividedBy(2);
+        Duration margin = half.compareTo(RESTART_TIME) < 0 ? half : RESTART_TIME;
+        return left.compareTo(margin) < 0 && left.compareTo(interval.negated()) > 0;
+    }
+
+    /** Returns the time until the slot after the head opens, negative afterwards; empty if no node reports a head. */
+    public static Optional<Duration> untilNextBlock(ReconcileContext context) {
+        return context.network()
+                .headSlot()
+                .map(head ->
+                        Duration.between(
+                                context.now(), head.plus(context.input().blockInterval())));
+    }
+
+    /** Describes the quorum, such as {@code quorum: 3 of 4 masternodes live, needs 3; gold-1 (down)}. */
+    public static String describe(Network network) {
+        List<String> others =
+                Stream.concat(
+                                network
+                                        .masternodes(
+                                                one -> network.isVoter(one) && !network.isLive(one))
+                                        .stream()
+                                        .map(one ->
+                                                one.name() + " " + describe(network.liveness(one))),
+                                network.externalVoters().stream()
+                                        .filter(one -> !one.live())
+                                        .map(one ->
+                                                one.name()
+                                                        + " of another owner "
+                                                        + describe(NodeLiveness.DOWN)))
+                        .toList();
+        String live =
+                "quorum: %d of %d masternodes live, needs %d"
+                        .formatted(
+                                network.live(),
+                                network.quorum().members(),
+                                network.quorum().votes());
+        return others.isEmpty() ? live : live + "; " + MessageText.abbreviate(others);
+    }
+
+    /** Describes a lost quorum, and what to do about it. */
+    public static String describeWithAdvice(Network network) {
+        return describe(network)
+                + "; if they are gone for good, see timenet recover in docs/disaster-recovery.md";
+    }
+
+    private static String describe(NodeLiveness liveness) {
+        return "(" + liveness.description() + ")";
+    }
+}

@@ -1,0 +1,180 @@
+package io.timecoin.operator.rollout.reconcile;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.MasternodePool;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.HibernationStatus;
+import io.timecoin.crds.v1alpha1.status.HibernationStep;
+import io.timecoin.crds.v1alpha1.status.ScalingStatus;
+import io.timecoin.crds.v1alpha1.status.ScalingStep;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.ChainLiveness;
+import io.timecoin.operator.rollout.network.ChainTracker;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.network.ObservedSeats;
+import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.network.RegistrationBlocker;
+import io.timecoin.operator.rollout.network.RegistrationState;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.network.Roster;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Holds the immutable input of one reconcile.
+ *
+ * @param desired the revision that the spec asks for
+ * @param network the masternodes that rollouts cover, and their view of the chain
+ * @param roster all masternodes, including those that join or leave
+ * @param previous the stored status
+ * @param hibernation the hibernation step; empty unless the network is hibernating, hibernated or resuming
+ * @param annotations the network's annotations, such as {@link #CONFIRMED_SIZE}
+ */
+public record ReconcileInput(
+        TimeNetworkSpec spec,
+        Revision desired,
+        Network network,
+        Roster roster,
+        RegistrationState registrations,
+        ChainTracker chain,
+        TimeNetworkStatus previous,
+        Optional<HibernationStatus> hibernation,
+        Map<String, String> annotations,
+        Instant now) {
+    /** The TimeNetwork annotation that confirms the number of masternodes after a large scale-down. */
+    public static final String CONFIRMED_SIZE = "time-coin.io/confirmed-masternodes";
+
+    public static ReconcileInput of(
+            TimeNetwork resource, Observation seen, TimeNetworkStatus previous, Instant now) {
+        TimeNetworkSpec spec = resource.getSpec();
+        List<String> asleep =
+                previous.hibernated().stream().filter(spec.hibernate()::contains).toList();
+        Observation observed = seen.withHibernated(asleep);
+        Optional<ChainStatus> known = Optional.ofNullable(previous.chain());
+        Roster sorted = Roster.of(spec, observed, previous, now);
+        Roster roster =
+                spec.deregistered()
+                        ? sorted.deregistering(one -> isRegistering(one, observed, previous))
+                        : sorted;
+        Network network =
+                Network.of(
+                        new Observation(
+                                roster.rolloutTargets(observed),
+                                observed.registrations(),
+                                observed.at()),
+                        roster.registered().stream()
+                                .map(Masternode::name)
+                                .collect(Collectors.toUnmodifiableSet()),
+                        known,
+                        now);
+        Duration interval = spec.chain().blockInterval().duration();
+        ChainTracker chain = ChainTracker.update(network, known, interval, now);
+        Optional<HibernationStatus> hibernation =
+                Hibernation.next(spec, roster, network, chain, previous, now);
+        return new ReconcileInput(
+                spec,
+                Revision.of(spec),
+                network,
+                roster,
+                observed.registrations(),
+                hibernation.isPresent() ? chain.whileHibernated() : chain,
+                previous,
+                hibernation,
+                Map.copyOf(requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of())),
+                now);
+    }
+
+    private static boolean isRegistering(
+            Masternode masternode, Observation observed, TimeNetworkStatus previous) {
+        ScalingStatus stored = previous.scaling();
+        return stored != null
+                && stored.masternode().equals(masternode.name())
+                && stored.step() == ScalingStep.JOINING
+                && observed.registrations()
+                        .blocker(masternode.name())
+                        .filter(RegistrationBlocker::lacksCoins)
+                        .isEmpty();
+    }
+
+    /**
+     * Returns the request to confirm a scale-down that removes more voters than the quorum can tolerate losing at once.
+     * This guards against pools that were dropped from the spec by mistake.
+     */
+    public Optional<String> confirmationRequest() {
+        int wanted = spec.masternodes().stream().mapToInt(MasternodePool::replicas).sum();
+        List<String> leaving = roster.leaving().stream().map(Masternode::name).toList();
+        boolean isConfirmed =
+                spec.deregistered()
+                        || Integer.toString(wanted).equals(annotations.get(CONFIRMED_SIZE));
+        long voters = roster.leaving().stream().filter(network::isVoter).count();
+        return voters <= quorum().faultTolerance() || isConfirmed
+                ? Optional.empty()
+                : Optional.of(
+                        "the spec removes %s, %d of %d masternodes: none is removed until you confirm this with the annotation %s: \"%d\""
+                                .formatted(
+                                        MessageText.abbreviate(leaving),
+                                        voters,
+                                        quorum().members(),
+                                        CONFIRMED_SIZE,
+                                        wanted));
+    }
+
+    /** The quorum of the roster, which in a forecast is ahead of the network. */
+    public Quorum quorum() {
+        long stay = roster.registered().stream().filter(network::isVoter).count();
+        long left = network.seatsHeld() - stay;
+        long joined =
+                roster.registered().stream().filter(one -> !network.isRegistered(one)).count();
+        long remaining = network.quorum().members() - left;
+        long seated = joined;
+        if (network.seats().isByMotion()) {
+            boolean holdsQuorum = network.seatsHeld() >= network.quorum().votes();
+            seated = holdsQuorum ? Math.clamp(ObservedSeats.MAX_SEATS - remaining, 0, joined) : 0;
+        }
+        return new Quorum((int) Math.max(1, remaining + seated));
+    }
+
+    /** Returns the input after this masternode has joined, left or been removed. */
+    public ReconcileInput after(Masternode changed) {
+        return new ReconcileInput(
+                spec,
+                desired,
+                network,
+                roster.after(changed),
+                registrations,
+                chain,
+                previous,
+                hibernation,
+                annotations,
+                now);
+    }
+
+    /** Whether all masternodes must be stopped. */
+    public boolean isHibernated() {
+        return hibernation.filter(sleep -> sleep.step() != HibernationStep.WAKING).isPresent();
+    }
+
+    public Duration blockInterval() {
+        return spec.chain().blockInterval().duration();
+    }
+
+    public boolean isHalted() {
+        return chain.liveness() == ChainLiveness.HALTED;
+    }
+
+    /** Slots missed since the status was stored. */
+    public long newlyMissedSlots() {
+        ChainStatus known = previous.chain();
+        return known == null ? 0 : Math.max(0, chain.status().missedSlots() - known.missedSlots());
+    }
+}

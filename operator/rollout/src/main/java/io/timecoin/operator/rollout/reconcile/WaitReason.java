@@ -1,0 +1,19 @@
+package io.timecoin.operator.rollout.reconcile;
+
+/** Classifies what a rollout waits for. */
+public enum WaitReason {
+    /** The normal case: the disruption budget, restarts or gates. */
+    IN_PROGRESS,
+    /** The maintenance window is closed. */
+    OUTSIDE_WINDOW,
+    /** The canaries run for {@code rollout.soak}. */
+    SOAKING,
+    /** The canaries run until the rollout is promoted. */
+    AWAITING_PROMOTION,
+    /** Only masternodes that were down before are still missing. */
+    MASTERNODES_DOWN,
+    /** The chain had halted before the rollout, and lacks voters that no rollout brings back. */
+    QUORUM_LOST,
+    /** A container does not appear to run a masternode. */
+    NOT_A_MASTERNODE
+}

@@ -1,0 +1,146 @@
+package io.timecoin.operator.rollout.status;
+
+import io.timecoin.node.status.Seats;
+import io.timecoin.operator.rollout.network.ExternalVoter;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.network.ObservedSeats;
+import io.timecoin.operator.rollout.text.MessageText;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Evaluates the {@code Seated} and {@code FaultTolerant} conditions, which an open chain has under rule set 3. */
+final class SeatConditions {
+    /** Node IDs in a command; the next ones appear when these are endorsed. About 1 kB. */
+    private static final int IDS_IN_COMMAND = 16;
+
+    /** The fewest seats that tolerate a faulty voter; nobody is unseated for silence below them. */
+    private static final int TOLERANT_SEATS = 4;
+
+    private final Network network;
+    private final Conditions conditions;
+
+    private SeatConditions(Network network, Conditions conditions) {
+        this.network = network;
+        this.conditions = conditions;
+    }
+
+    static void addTo(Conditions conditions, Network network) {
+        if (network.seats().isByMotion()) {
+            SeatConditions findings = new SeatConditions(network, conditions);
+            findings.seated();
+            findings.faultTolerant();
+        }
+    }
+
+    /** Describes the seats that {@code Scaled} waits for once all masternodes are registered. */
+    static Optional<String> awaited(Network network) {
+        return Optional.of(network.awaitedSeats())
+                .filter(standbys -> !standbys.isEmpty())
+                .map(standbys -> "waiting for a block that seats " + names(standbys));
+    }
+
+    private void seated() {
+        ConditionType type = ConditionType.SEATED;
+        List<Masternode> standbys = network.masternodes(network::isStandby);
+        List<Masternode> newcomers =
+                standbys.stream().filter(one -> !standby(one).unseated()).toList();
+        int taken = network.quorum().members();
+        if (standbys.isEmpty()) {
+            if (network.seatsHeld() > 0) {
+                String held =
+                        "this network holds %d of %d seats".formatted(network.seatsHeld(), taken);
+                conditions.yes(type, ConditionReason.AS_EXPECTED, held);
+            }
+        } else if (taken >= ObservedSeats.MAX_SEATS) {
+            conditions.no(
+                    type,
+                    ConditionReason.NO_FREE_SEAT,
+                    "no seat for %s: all %d are taken".formatted(names(standbys), taken));
+        } else if (newcomers.isEmpty()) {
+            conditions.no(
+                    type,
+                    ConditionReason.UNSEATED,
+                    "unseated for silence: %s; a seat is given back after an hour at the head of the chain"
+                            .formatted(names(standbys)));
+        } else if (network.isShared() && network.votesHeld() < network.quorum().votes()) {
+            conditions.no(
+                    type, ConditionReason.ENDORSEMENT_MISSING, missingEndorsements(newcomers));
+        } else {
+            conditions.no(
+                    type,
+                    ConditionReason.SEATING,
+                    "no seat yet for %s: this network's voters seat a standby once it follows the chain"
+                            .formatted(names(newcomers)));
+        }
+    }
+
+    /** Endorsements are private to each owner, so this names all who can give one. */
+    private String missingEndorsements(List<Masternode> standbys) {
+        List<String> voters = network.externalVoters().stream().map(ExternalVoter::label).toList();
+        String ids =
+                standbys.stream()
+                        .limit(IDS_IN_COMMAND)
+                        .map(one -> standby(one).nodeId())
+                        .collect(Collectors.joining(" "));
+        return "no seat for %s: a seat needs the endorsement of %d of the other owners' voters: %s; ask their owners to add the node IDs to spec.endorse, or to run: timenet endorse %s"
+                .formatted(
+                        names(standbys),
+                        network.quorum().votes() - network.votesHeld(),
+                        MessageText.abbreviate(voters),
+                        ids);
+    }
+
+    private Seats.Standby standby(Masternode masternode) {
+        return network.nodeId(masternode).flatMap(network.seats()::standby).orElseThrow();
+    }
+
+    private void faultTolerant() {
+        ConditionType type = ConditionType.FAULT_TOLERANT;
+        int taken = network.quorum().members();
+        List<String> absent = absentVoters();
+        if (taken < TOLERANT_SEATS) {
+            conditions.no(
+                    type,
+                    ConditionReason.TOO_FEW_SEATS,
+                    "with %s the chain tolerates no faulty voter (f = 0); add or endorse masternodes until it has %d"
+                            .formatted(MessageText.count(taken, "seat"), TOLERANT_SEATS));
+        } else if (taken == TOLERANT_SEATS && !absent.isEmpty()) {
+            conditions.no(
+                    type,
+                    ConditionReason.ABSENT_VOTER_SEATED,
+                    "absent but still seated: %s; none of the last %d voters is unseated for silence, so bring it back, or add or endorse a masternode to replace it"
+                            .formatted(MessageText.abbreviate(absent), TOLERANT_SEATS));
+        } else {
+            conditions.yes(
+                    type,
+                    ConditionReason.AS_EXPECTED,
+                    "%d seats tolerate %s"
+                            .formatted(taken, MessageText.count((taken - 1) / 3, "faulty voter")));
+        }
+    }
+
+    /** Voters that are down, and for longer than a restart takes: no own node counts them as active. */
+    private List<String> absentVoters() {
+        Stream<String> own =
+                network
+                        .masternodes(one ->
+                                network.isVoter(one) && network.liveness(one) == NodeLiveness.DOWN)
+                        .stream()
+                        .filter(one ->
+                                network.nodeId(one).filter(network.activity()::isActive).isEmpty())
+                        .map(Masternode::name);
+        Stream<String> others =
+                network.externalVoters().stream()
+                        .filter(one -> !one.live() && !network.activity().isActive(one.nodeId()))
+                        .map(ExternalVoter::label);
+        return Stream.concat(own, others).toList();
+    }
+
+    private static String names(List<Masternode> standbys) {
+        return MessageText.abbreviate(standbys.stream().map(Masternode::name).toList());
+    }
+}
