@@ -3,18 +3,13 @@ package io.timecoin.timecli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Terminal;
-import io.timecoin.cli.context.Assignment;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.StateFiles;
-import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.timenet.local.TestNetworks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -110,16 +105,16 @@ class SeveralNetworksTest {
                 "{\"hash\":\"%s\",\"settings\":%s}".formatted(genesis.hash(), genesis.toJson()));
         node.answer("getblockcount", "7");
         node.answer("listunspent", "[]");
-        NetworkFolder network = context.networks().network(name);
-        network.setDesired(TestNetworks.withImage("time-node:1.0.0"));
-        StateFiles.writeText(network.genesis(), genesis.toJson());
-        StateFiles.write(network.ports(), new PortBlock(URI.create(node.url()).getPort() - 1));
-        NodeFolder free = network.node("free-0");
-        free.assign(new Assignment(0, "free", Tier.FREE, 0, "1"));
+        Path network = context.directories().networks().resolve(name);
+        StateFiles.writeText(network.resolve("network.yaml"), "kind: TimeNetwork");
+        StateFiles.writeText(network.resolve("genesis.json"), genesis.toJson());
+        StateFiles.write(network.resolve("ports.json"), new PortBlock(URI.create(node.url()).getPort() - 1));
+        Path free = network.resolve("nodes/free-0");
+        StateFiles.writeText(free.resolve("assignment.json"), "{\"slot\": 0, \"pool\": \"free\"}");
         ProcessHandle self = ProcessHandle.current();
         Instant started = self.info().startInstant().orElseThrow();
-        free.recordProcess(new ProcessRecord(self.pid(), started, "1", 0, null, null));
-        StateFiles.writeText(free.cookie(), StubNode.SECRET);
+        StateFiles.write(free.resolve("process.json"), new ProcessRecord(self.pid(), started, "1", 0, null, null));
+        StateFiles.writeText(free.resolve("data/rpc.cookie"), StubNode.SECRET);
         return node;
     }
 }

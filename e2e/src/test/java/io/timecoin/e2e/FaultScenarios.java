@@ -3,7 +3,7 @@ package io.timecoin.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.node.status.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;

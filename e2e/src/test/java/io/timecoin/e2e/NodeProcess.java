@@ -2,7 +2,7 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.ProcessRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;

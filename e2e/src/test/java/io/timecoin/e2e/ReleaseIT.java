@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.timecoin.cli.context.Directories;
-import io.timecoin.cli.context.Networks;
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.Processes;
 import io.timecoin.crds.v1alpha1.ImageReference;

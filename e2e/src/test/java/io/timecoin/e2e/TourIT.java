@@ -2,7 +2,7 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.docs.PageCommand;

@@ -42,10 +42,6 @@ public record CliContext(
                 new Terminal(terminal.err(), terminal.err(), false));
     }
 
-    public Networks networks() {
-        return new Networks(directories.networks());
-    }
-
     /**
      * Returns the source checkout that images are built from.
      *

@@ -19,9 +19,14 @@ public record LocalNodes(CliContext context) {
     /** The cookie file of a node that runs in a container. */
     private static final Path CONTAINER_COOKIE = Path.of("/var/lib/time/rpc.cookie");
 
-    private record LocalNode(NodeFolder folder, int port) {
+    /** The one field of a node's assignment that its port depends on. */
+    private record PortSlot(int slot) {}
+
+    private record LocalNode(Path folder, int port) {
         boolean isRunning() {
-            return folder.running().isPresent();
+            return StateFiles.read(folder.resolve(StateLayout.PROCESS), ProcessRecord.class)
+                    .flatMap(process -> Processes.find(process, folder))
+                    .isPresent();
         }
 
         URI uri() {
@@ -31,8 +36,9 @@ public record LocalNodes(CliContext context) {
 
     /** Returns the URL of a running node of the named network. */
     public URI of(String name) {
-        NetworkFolder network = context.networks().existing(Optional.of(name));
-        return running(network).stream()
+        NetworkSelector.checkName(name);
+        String chosen = new NetworkSelector(networks(), "this machine").choose(Optional.of(name));
+        return running(folderOf(chosen)).stream()
                 .findFirst()
                 .orElseThrow(() ->
                         CommandException.notFound(
@@ -41,14 +47,11 @@ public record LocalNodes(CliContext context) {
 
     /** Returns the URL of a running node of this chain; empty if no local network has that chain. */
     public Optional<URI> of(Hash chainId) {
-        return context.networks().all().stream()
-                .filter(network -> hasChainId(chainId, network))
-                .findFirst()
-                .map(network -> of(network.name()));
+        return networks().stream().filter(network -> hasChainId(chainId, network)).findFirst().map(this::of);
     }
 
-    private static boolean hasChainId(Hash chainId, NetworkFolder network) {
-        return StateFiles.readText(network.genesis())
+    private boolean hasChainId(Hash chainId, String network) {
+        return StateFiles.readText(folderOf(network).resolve(StateLayout.GENESIS))
                 .filter(genesis -> Genesis.parse(genesis).hash().equals(chainId))
                 .isPresent();
     }
@@ -59,23 +62,21 @@ public record LocalNodes(CliContext context) {
      * @throws CommandException if several networks run
      */
     public URI only() {
-        List<NetworkFolder> networks =
-                context.networks().all().stream()
-                        .filter(network -> !running(network).isEmpty())
+        List<String> networks = networks().stream().filter(network -> !running(folderOf(network)).isEmpty())
                         .toList();
         if (networks.size() > 1) {
             throw CommandException.badInput(
                     "several networks run on this machine; choose one: "
                             + networks.stream()
-                                    .map(network -> "-n " + network.name())
+                                    .map(network -> "-n " + network)
                                     .collect(Collectors.joining(", ")));
         }
-        return networks.isEmpty() ? DEFAULT_URI : running(networks.getFirst()).getFirst();
+        return networks.isEmpty() ? DEFAULT_URI : running(folderOf(networks.getFirst())).getFirst();
     }
 
-    /** Returns the URLs of a network's running nodes. */
-    public List<URI> running(NetworkFolder network) {
-        return nodes(List.of(network)).filter(LocalNode::isRunning).map(LocalNode::uri).toList();
+    /** Returns the URLs of the running nodes of the network in this folder. */
+    public List<URI> running(Path network) {
+        return nodes(network).filter(LocalNode::isRunning).map(LocalNode::uri).toList();
     }
 
     /** Returns a local node's URL with its cookie; a node that has left the network has none. */
@@ -85,9 +86,9 @@ public record LocalNodes(CliContext context) {
 
     /** Returns the cookie file of the local node at this URL, or else the container's cookie file, if readable. */
     public Optional<Path> cookie(URI uri) {
-        return nodes(context.networks().all())
+        return networks().stream().flatMap(network -> nodes(folderOf(network)))
                 .filter(node -> isLoopback(uri) && node.port() == uri.getPort())
-                .map(node -> node.folder().cookie())
+                .map(node -> node.folder().resolve(StateLayout.COOKIE))
                 .findFirst()
                 .or(() -> Optional.of(CONTAINER_COOKIE).filter(Files::isReadable));
     }
@@ -96,18 +97,24 @@ public record LocalNodes(CliContext context) {
         return List.of("127.0.0.1", "localhost", "[::1]").contains(uri.getHost());
     }
 
-    private static Stream<LocalNode> nodes(List<NetworkFolder> networks) {
-        return networks.stream()
-                .flatMap(network ->
-                        StateFiles.read(network.ports(), PortBlock.class).stream()
-                                .flatMap(ports -> nodes(network, ports)));
+    private List<String> networks() {
+        return StateFiles.names(context.directories().networks()).stream()
+                .filter(network -> Files.exists(folderOf(network).resolve(StateLayout.MANIFEST)))
+                .toList();
     }
 
-    private static Stream<LocalNode> nodes(NetworkFolder network, PortBlock ports) {
-        return network.nodes().stream()
-                .flatMap(node ->
-                        node.assignment().stream()
-                                .map(Assignment::slot)
-                                .map(slot -> new LocalNode(node, ports.rpc(slot))));
+    private Path folderOf(String network) {
+        return context.directories().networks().resolve(network);
+    }
+
+    private static Stream<LocalNode> nodes(Path network) {
+        return StateFiles.read(network.resolve(StateLayout.PORTS), PortBlock.class).stream()
+                .flatMap(ports -> nodes(network.resolve(StateLayout.NODES), ports));
+    }
+
+    private static Stream<LocalNode> nodes(Path folder, PortBlock ports) {
+        return StateFiles.names(folder).stream().map(folder::resolve)
+                .flatMap(node -> StateFiles.read(node.resolve(StateLayout.ASSIGNMENT), PortSlot.class).stream()
+                                .map(assigned -> new LocalNode(node, ports.rpc(assigned.slot()))));
     }
 }

@@ -3,6 +3,7 @@ package io.timecoin.cli.context;
 import io.timecoin.cli.CommandException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Selects the network that a command applies to.
@@ -14,8 +15,26 @@ public record NetworkSelector(List<String> known, String place) {
     /** The name used if {@code -n} is omitted and there is not exactly one network. */
     public static final String DEFAULT_NAME = "testnet";
 
+    /** A valid Kubernetes name, short enough to prefix the names of the masternodes. */
+    private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?");
+
     public NetworkSelector {
         known = List.copyOf(known);
+    }
+
+    /**
+     * Checks the name of a local network, which becomes the name of a folder.
+     *
+     * @throws CommandException if it is not valid
+     */
+    public static void checkName(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw CommandException.badInput(
+                    "\""
+                            + name
+                            + "\" is not a valid network name: at most 40 of a-z, 0-9 and -,"
+                            + " beginning and ending with a letter or digit");
+        }
     }
 
     /**

@@ -1,9 +1,10 @@
 package io.timecoin.timenet.command;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.console.Console;
 import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.command.option.PlatformOption;
@@ -74,7 +75,7 @@ final class ShowConsole implements Callable<Integer> {
     }
 
     private void showLocal() throws InterruptedException {
-        NetworkFolder shown = context.networks().existing(name.or(network::name));
+        NetworkFolder shown = Networks.of(context).existing(name.or(network::name));
         if (port.isPresent()) {
             serve(shown, port.get());
             return;

@@ -1,9 +1,10 @@
 package io.timecoin.timenet.command;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;
@@ -37,7 +38,7 @@ final class Supervise implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        NetworkFolder network = context.networks().existing(Optional.of(name));
+        NetworkFolder network = Networks.of(context).existing(Optional.of(name));
         PortBlock ports =
                 StateFiles.read(network.ports(), PortBlock.class)
                         .orElseThrow(() ->

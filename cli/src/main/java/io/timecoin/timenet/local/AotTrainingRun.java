@@ -1,7 +1,8 @@
 package io.timecoin.timenet.local;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.StateFiles;
@@ -52,7 +53,7 @@ public final class AotTrainingRun {
                         context.requireCheckout().resolve("manifests/networks/testnet.yaml"),
                         _ -> {});
         TimeNetwork wanted = manifests.withImage(read, read.getSpec().image());
-        NetworkFolder network = context.networks().network(wanted.getMetadata().getName());
+        NetworkFolder network = Networks.of(context).network(wanted.getMetadata().getName());
         new NetworkFiles(context, network).create(wanted, ports);
         new DesiredState(context, network).store(wanted);
         return network;

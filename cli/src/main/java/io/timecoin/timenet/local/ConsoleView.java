@@ -2,10 +2,10 @@ package io.timecoin.timenet.local;
 
 import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.context.Assignment;
+import io.timecoin.timenet.state.Assignment;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;

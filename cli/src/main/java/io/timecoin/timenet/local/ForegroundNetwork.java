@@ -1,8 +1,9 @@
 package io.timecoin.timenet.local;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.timenet.local.process.SupervisorProcess;
@@ -44,7 +45,7 @@ public final class ForegroundNetwork {
         if (!beyond.isEmpty()) {
             throw CommandException.refused(source, beyond);
         }
-        NetworkFolder folder = context.networks().network(wanted.getMetadata().getName());
+        NetworkFolder folder = Networks.of(context).network(wanted.getMetadata().getName());
         NetworkFiles files = new NetworkFiles(context, folder);
         Optional<TimeNetwork> stored = folder.desired();
         if (stored.isEmpty()) {

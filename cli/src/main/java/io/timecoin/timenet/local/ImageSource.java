@@ -1,9 +1,10 @@
 package io.timecoin.timenet.local;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.Processes;
 import io.timecoin.cli.context.StateFiles;
@@ -69,7 +70,7 @@ public record ImageSource(CliContext context) {
     private boolean isReplaceable(Image image, ImageReference name, Build checkout) {
         return name.equals(checkout.image())
                 && !checkout.isIn(image.manifest().recordedBuild())
-                && context.networks().all().stream().noneMatch(network -> hasRun(network, name))
+                && Networks.of(context).all().stream().noneMatch(network -> hasRun(network, name))
                 && Processes.runningFrom(image.folder()).isEmpty();
     }
 
@@ -148,7 +149,7 @@ public record ImageSource(CliContext context) {
 
     /** Lists the masternodes that are running an image, as {@code network/masternode}. */
     public List<String> usersOf(ImageReference image) {
-        return context.networks().all().stream()
+        return Networks.of(context).all().stream()
                 .flatMap(network ->
                         network.nodes().stream()
                                 .filter(node -> runs(network, node, image))

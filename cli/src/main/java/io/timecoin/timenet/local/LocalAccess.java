@@ -1,6 +1,6 @@
 package io.timecoin.timenet.local;
 
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.timenet.platform.NetworkAccess;

@@ -4,7 +4,7 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.LocalNodes;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;
 import io.timecoin.operator.platform.MasternodeKey;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 public record LocalFunds(CliContext context, NetworkFolder network) implements Funds {
     /** Returns the RPC addresses of the running nodes; fails if there is none. */
     public List<URI> nodes() {
-        List<URI> running = new LocalNodes(context).running(network);
+        List<URI> running = new LocalNodes(context).running(network.path());
         if (running.isEmpty()) {
             throw CommandException.notFound(
                     "no masternode of " + network.name() + " runs; timenet up brings it up");

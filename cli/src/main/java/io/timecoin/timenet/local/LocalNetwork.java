@@ -3,11 +3,11 @@ package io.timecoin.timenet.local;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.Table;
-import io.timecoin.cli.context.Assignment;
+import io.timecoin.timenet.state.Assignment;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.LocalNodes;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.StateFiles;
@@ -283,7 +283,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
     @Override
     public RunningNodes nodes() {
         LocalNodes nodes = new LocalNodes(context);
-        return () -> nodes.running(folder).stream().map(nodes::access).toList();
+        return () -> nodes.running(folder.path()).stream().map(nodes::access).toList();
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.timecoin.timenet.local;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.StateFiles;
@@ -43,14 +44,14 @@ public record LocalPlatform(
 
     @Override
     public List<NetworkClient> networks() {
-        return context.networks().all().stream()
+        return Networks.of(context).all().stream()
                 .<NetworkClient>map(folder -> new LocalNetwork(context, folder))
                 .toList();
     }
 
     @Override
     public NetworkClient createOrUpdate(TimeNetwork file, String source) throws IOException {
-        NetworkFolder folder = context.networks().network(file.getMetadata().getName());
+        NetworkFolder folder = Networks.of(context).network(file.getMetadata().getName());
         TimeNetwork applied = preserveRecovery(folder, file);
         List<String> beyond = unsupportedSettings(applied);
         if (!beyond.isEmpty()) {
@@ -94,7 +95,7 @@ public record LocalPlatform(
     public Optional<NetworkClient> resume(Optional<String> name) throws IOException {
         Optional<NetworkClient> known = find(name);
         if (known.isPresent()) {
-            NetworkFolder folder = context.networks().network(known.get().name());
+            NetworkFolder folder = Networks.of(context).network(known.get().name());
             try (StateLock _ = folder.acquireCommandLock()) {
                 TimeNetwork wanted = known.get().desired();
                 String image = ImageOverride.current(wanted, folder.status());
@@ -109,7 +110,7 @@ public record LocalPlatform(
 
     @Override
     public ProposedChange propose(TimeNetwork file, String source) {
-        NetworkFolder folder = context.networks().network(file.getMetadata().getName());
+        NetworkFolder folder = Networks.of(context).network(file.getMetadata().getName());
         TimeNetwork applied = preserveRecovery(folder, file);
         ManifestLoader manifests = new ManifestLoader();
         Optional<TimeNetwork> old = folder.desired();

@@ -2,8 +2,8 @@ package io.timecoin.timenet.local;
 
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.ChildProcess;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.StateFiles;

@@ -1,7 +1,7 @@
 package io.timecoin.timenet.local;
 
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.console.Console;
 import io.timecoin.timenet.local.process.SupervisorProcess;

@@ -2,11 +2,12 @@ package io.timecoin.timenet.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -129,7 +130,7 @@ class ImageSourceTest {
     }
 
     private void networkRuns(ImageReference image) {
-        NetworkFolder network = context.networks().network("testnet");
+        NetworkFolder network = Networks.of(context).network("testnet");
         TimeNetwork wanted = TestNetworks.withImage(image.toString());
         RevisionTemplate template = RevisionTemplate.of(wanted.getSpec());
         network.setDesired(wanted);

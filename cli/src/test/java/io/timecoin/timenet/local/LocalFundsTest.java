@@ -2,6 +2,7 @@ package io.timecoin.timenet.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
@@ -26,7 +27,7 @@ class LocalFundsTest {
                         Optional.empty(),
                         Clock.systemUTC(),
                         new Terminal(System.out, System.err, false));
-        Funds funds = new LocalFunds(context, context.networks().network("testnet"));
+        Funds funds = new LocalFunds(context, Networks.of(context).network("testnet"));
         FutureTask<Funds.Hold> second = new FutureTask<>(funds::lock);
 
         try (Funds.Hold _ = funds.lock()) {

@@ -3,13 +3,14 @@ package io.timecoin.timenet.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
-import io.timecoin.cli.context.FreePorts;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.FreePorts;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.Processes;
@@ -62,7 +63,7 @@ class LocalNetworkTest {
                         Optional.empty(),
                         Clock.systemUTC(),
                         new Terminal(nowhere, nowhere, false));
-        folder = context.networks().network("testnet");
+        folder = Networks.of(context).network("testnet");
         network = new LocalNetwork(context, folder);
         gold = folder.node("gold-0");
     }

@@ -1,7 +1,7 @@
 package io.timecoin.timenet.local;
 
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.status.StableRevision;

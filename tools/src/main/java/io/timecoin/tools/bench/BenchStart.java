@@ -1,8 +1,9 @@
 package io.timecoin.tools.bench;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.tools.bench.harness.BenchSandbox;
@@ -47,7 +48,7 @@ final class BenchStart extends Benchmark {
     private void round(BenchSandbox sandbox) throws IOException, InterruptedException {
         try {
             samples.add(StartupBenchMetrics.UP, sandbox.up());
-            NetworkFolder network = sandbox.context().networks().existing(Optional.empty());
+            NetworkFolder network = Networks.of(sandbox.context()).existing(Optional.empty());
             measureIdle(network.nodes());
             samples.add(StartupBenchMetrics.HELP, 1_000 * sandbox.seconds("--help"));
             samples.add(StartupBenchMetrics.COMMAND, 1_000 * sandbox.seconds("status"));

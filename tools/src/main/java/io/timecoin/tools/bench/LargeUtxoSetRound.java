@@ -1,8 +1,9 @@
 package io.timecoin.tools.bench;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.timenet.image.Image;
@@ -36,7 +37,7 @@ record LargeUtxoSetRound(BenchSandbox sandbox, Image image, Samples samples) {
             LocalFunds funds =
                     new LocalFunds(
                             sandbox.context(),
-                            sandbox.context().networks().existing(Optional.empty()));
+                            Networks.of(sandbox.context()).existing(Optional.empty()));
             try (Funds.Hold _ = funds.lock();
                     RpcClient node = new RpcClient(funds.access().getFirst().get())) {
                 new CoinSupply(GenesisFunds.of(funds.key(), node), VALUE).create(coins, OWNERS);

@@ -1,10 +1,11 @@
 package io.timecoin.tools.bench;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timenet.load.Confirmations;
 import io.timecoin.timenet.load.LoadPlan;
@@ -53,7 +54,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples) {
             throws IOException, InterruptedException, RpcException, WalletException {
         try {
             sandbox.up();
-            NetworkFolder network = sandbox.context().networks().existing(Optional.empty());
+            NetworkFolder network = Networks.of(sandbox.context()).existing(Optional.empty());
             LocalFunds funds = new LocalFunds(sandbox.context(), network);
             loadSigned(funds);
             LoadReport steady = load(funds, STEADY);

@@ -1,8 +1,9 @@
 package io.timecoin.tools.bench;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.NodeClient;
@@ -215,7 +216,7 @@ final class ScaleRound {
     }
 
     private NetworkFolder network() {
-        return sandbox.context().networks().existing(Optional.empty());
+        return Networks.of(sandbox.context()).existing(Optional.empty());
     }
 
     private List<ProcessHandle> nodes() {

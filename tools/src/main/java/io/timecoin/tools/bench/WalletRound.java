@@ -1,5 +1,6 @@
 package io.timecoin.tools.bench;
 
+import io.timecoin.timenet.state.Networks;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
@@ -62,7 +63,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
     Map<String, Cost> run() throws Exception {
         LocalFunds funds =
                 new LocalFunds(
-                        sandbox.context(), sandbox.context().networks().existing(Optional.empty()));
+                        sandbox.context(), Networks.of(sandbox.context()).existing(Optional.empty()));
         Mnemonic phrase = Mnemonic.generate();
         Address treasury;
         try (Funds.Hold _ = funds.lock();

@@ -6,7 +6,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.Seats;
-import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.node.masternode.MemberSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -107,12 +107,12 @@ record QuorumCheck(NodeStatus node, boolean isForced, Consumer<String> warnings)
     }
 
     private boolean hasLiveQuorum(Set<String> voters) {
-        return live(voters) >= new Quorum(voters.size()).votes();
+        return live(voters) >= MemberSet.quorumOf(voters.size());
     }
 
     private String count(Set<String> voters) {
         return "%d of %d voters would be live, and a block needs %d"
-                .formatted(live(voters), voters.size(), new Quorum(voters.size()).votes());
+                .formatted(live(voters), voters.size(), MemberSet.quorumOf(voters.size()));
     }
 
     private long live(Set<String> voters) {

@@ -3,7 +3,7 @@ package io.timecoin.timenet.command.node;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.local.process.NodeProcesses;
 import java.util.concurrent.Callable;

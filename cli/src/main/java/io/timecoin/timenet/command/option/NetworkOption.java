@@ -1,8 +1,9 @@
 package io.timecoin.timenet.command.option;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.timenet.local.LocalNetwork;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -21,7 +22,7 @@ public final class NetworkOption {
 
     /** Returns the folder of the selected local network, which must exist. */
     public NetworkFolder existing(CliContext context) {
-        return context.networks().existing(name);
+        return Networks.of(context).existing(name);
     }
 
     /** Returns the folder of a masternode in the selected local network. */

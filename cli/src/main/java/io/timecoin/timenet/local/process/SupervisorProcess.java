@@ -3,7 +3,7 @@ package io.timecoin.timenet.local.process;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.Processes;
 import io.timecoin.cli.context.StateFiles;

@@ -1,7 +1,7 @@
 package io.timecoin.timenet.local.state;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.Processes;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;

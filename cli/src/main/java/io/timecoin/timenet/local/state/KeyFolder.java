@@ -1,6 +1,6 @@
 package io.timecoin.timenet.local.state;
 
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.platform.MasternodeKey;

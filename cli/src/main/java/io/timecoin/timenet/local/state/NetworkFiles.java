@@ -1,10 +1,11 @@
 package io.timecoin.timenet.local.state;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.context.Assignment;
+import io.timecoin.timenet.state.Assignment;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.PortClaim;
 import io.timecoin.cli.context.StateFiles;
@@ -88,7 +89,7 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
     public PortClaim claimPorts(TimeNetwork wanted) {
         int masternodes = Masternodes.of(wanted.getSpec()).size();
         TreeSet<Integer> taken =
-                context.networks().all().stream()
+                Networks.of(context).all().stream()
                         .flatMap(NetworkFiles::portBases)
                         .collect(Collectors.toCollection(TreeSet::new));
         return PortClaim.first(PortBlock.candidates(taken, masternodes), masternodes);

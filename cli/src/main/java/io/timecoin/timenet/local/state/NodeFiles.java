@@ -1,8 +1,8 @@
 package io.timecoin.timenet.local.state;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.node.settings.RecoveryList;

@@ -1,9 +1,9 @@
 package io.timecoin.timenet.local.state;
 
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.context.Assignment;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.Assignment;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;

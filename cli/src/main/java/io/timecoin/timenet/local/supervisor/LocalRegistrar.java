@@ -2,9 +2,9 @@ package io.timecoin.timenet.local.supervisor;
 
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
-import io.timecoin.cli.context.Assignment;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.Assignment;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;

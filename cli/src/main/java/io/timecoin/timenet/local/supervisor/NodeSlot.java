@@ -1,6 +1,6 @@
 package io.timecoin.timenet.local.supervisor;
 
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.platform.Masternodes;

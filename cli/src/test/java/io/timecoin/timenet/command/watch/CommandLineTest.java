@@ -3,14 +3,15 @@ package io.timecoin.timenet.command.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.timecoin.timenet.state.Networks;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
-import io.timecoin.cli.context.FreePorts;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.FreePorts;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.JoinSpec;
@@ -62,7 +63,7 @@ class CommandLineTest {
 
     @AfterEach
     void takeNetworksDown() {
-        context.networks().all().forEach(network -> run("down", "--data", "-n", network.name()));
+        Networks.of(context).all().forEach(network -> run("down", "--data", "-n", network.name()));
     }
 
     @Test
@@ -78,7 +79,7 @@ class CommandLineTest {
 
         assertThat(output())
                 .contains("spec.chain.blockInterval", "spec.masternodes[0].tier", "Gold");
-        assertThat(context.networks().all()).isEmpty();
+        assertThat(Networks.of(context).all()).isEmpty();
     }
 
     @Test
@@ -173,7 +174,7 @@ class CommandLineTest {
         assertThat(run("up", file.toString())).isEqualTo(3);
 
         assertThat(output()).contains("there is no image other:1.0.0", "timenet image build");
-        assertThat(context.networks().all()).isEmpty();
+        assertThat(Networks.of(context).all()).isEmpty();
     }
 
     @Test
@@ -186,7 +187,7 @@ class CommandLineTest {
 
             assertThat(output()).contains("port " + foreign.getLocalPort(), "in use");
         }
-        assertThat(context.networks().all()).isEmpty();
+        assertThat(Networks.of(context).all()).isEmpty();
     }
 
     @Test
@@ -203,7 +204,7 @@ class CommandLineTest {
                         Integer.toString(ports.base()),
                         "--timeout",
                         "1s");
-        NetworkFolder network = context.networks().all().getFirst();
+        NetworkFolder network = Networks.of(context).all().getFirst();
         boolean started =
                 Poller.until(
                         Duration.ofMinutes(1),
@@ -246,7 +247,7 @@ class CommandLineTest {
 
     @Test
     void aChangeThatGaveWayToAnotherEndsWithItsOwnExitCode() {
-        NetworkFolder folder = context.networks().network("testnet");
+        NetworkFolder folder = Networks.of(context).network("testnet");
         folder.setDesired(TestNetworks.withImage("time-node:1.0.2"));
         NetworkWait upgrade =
                 new NetworkWait(

@@ -2,14 +2,15 @@ package io.timecoin.timenet.local.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.timenet.state.Networks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.cli.FullDisk;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
-import io.timecoin.cli.context.FreePorts;
-import io.timecoin.cli.context.NetworkFolder;
+import io.timecoin.timenet.state.FreePorts;
+import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -68,7 +69,7 @@ class PlanTest {
         FakeImages.add(ImageStore.of(context), "time-node:1.0.0", Map.of(), folder);
         FakeImages.add(ImageStore.of(context), "time-node:1.0.1", Map.of(), folder);
         TimeNetwork wanted = TimeNetworkCodec.parse(YAML);
-        NetworkFolder network = context.networks().network("testnet");
+        NetworkFolder network = Networks.of(context).network("testnet");
         PortBlock ports = FreePorts.block();
         StateFiles.write(network.ports(), ports);
         new NodeProvisioner(network, ports).prepare(wanted);
@@ -126,7 +127,7 @@ class PlanTest {
 
     @Test
     void aJoinedNetworkIsPlannedWithTheIntervalAndAdmissionOfItsGenesis() throws IOException {
-        NetworkFolder network = context.networks().network("testnet");
+        NetworkFolder network = Networks.of(context).network("testnet");
         TimeNetwork founded = TimeNetworkCodec.parse(YAML);
         PortBlock ports = StateFiles.read(network.ports(), PortBlock.class).orElseThrow();
         List<KeyedMasternode> founders =
@@ -183,7 +184,7 @@ class PlanTest {
     @Test
     void aFileWithoutEndorsementsKeepsThoseOfTheCommandButRemovesItsOwn() throws IOException {
         String guest = "ab".repeat(32);
-        NetworkFolder network = context.networks().network("testnet");
+        NetworkFolder network = Networks.of(context).network("testnet");
         TimeNetwork endorsing =
                 TimeNetworkCodec.parse(
                         YAML.replace("spec:\n", "spec:\n  endorse: [" + guest + "]\n"));

@@ -3,9 +3,9 @@ package io.timecoin.timenet.local.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.Poller;
-import io.timecoin.cli.context.FreePorts;
-import io.timecoin.cli.context.NetworkFolder;
-import io.timecoin.cli.context.NodeFolder;
+import io.timecoin.timenet.state.FreePorts;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.TimeNetwork;

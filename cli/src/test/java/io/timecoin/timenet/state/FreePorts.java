@@ -1,5 +1,7 @@
-package io.timecoin.cli.context;
+package io.timecoin.timenet.state;
 
+import io.timecoin.cli.context.PortClaim;
+import io.timecoin.cli.context.PortBlock;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

@@ -1,24 +1,21 @@
-package io.timecoin.cli.context;
+package io.timecoin.timenet.state;
 
+import io.timecoin.cli.context.NetworkSelector;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.CommandException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Looks up local networks by name. */
 public record Networks(Path root) {
-    /** A valid Kubernetes name, short enough to prefix the names of the masternodes. */
-    private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?");
+    public static Networks of(CliContext context) {
+        return new Networks(context.directories().networks());
+    }
 
     public NetworkFolder network(String name) {
-        if (!NAME.matcher(name).matches()) {
-            throw CommandException.badInput(
-                    "\""
-                            + name
-                            + "\" is not a valid network name: at most 40 of a-z, 0-9 and -,"
-                            + " beginning and ending with a letter or digit");
-        }
+        NetworkSelector.checkName(name);
         return new NetworkFolder(root.resolve(name));
     }
 

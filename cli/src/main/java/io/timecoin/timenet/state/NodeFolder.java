@@ -1,5 +1,9 @@
-package io.timecoin.cli.context;
+package io.timecoin.timenet.state;
 
+import io.timecoin.cli.context.Processes;
+import io.timecoin.cli.context.StateLayout;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.ProcessRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +51,7 @@ public record NodeFolder(Path path) {
 
     /** The RPC cookie, which the node regenerates at each start. */
     public Path cookie() {
-        return data().resolve("rpc.cookie");
+        return path.resolve(StateLayout.COOKIE);
     }
 
     /** While this file exists, a stopping node exits without waiting until the quorum can tolerate losing it. */
@@ -60,22 +64,22 @@ public record NodeFolder(Path path) {
     }
 
     public Optional<Assignment> assignment() {
-        return StateFiles.read(path.resolve("assignment.json"), Assignment.class);
+        return StateFiles.read(path.resolve(StateLayout.ASSIGNMENT), Assignment.class);
     }
 
     public void assign(Assignment assignment) {
-        StateFiles.write(path.resolve("assignment.json"), assignment);
+        StateFiles.write(path.resolve(StateLayout.ASSIGNMENT), assignment);
     }
 
     /** Removes the masternode's assignment and process record. Its key is kept. */
     public void retire() {
-        StateFiles.delete(path.resolve("process.json"));
-        StateFiles.delete(path.resolve("assignment.json"));
+        StateFiles.delete(path.resolve(StateLayout.PROCESS));
+        StateFiles.delete(path.resolve(StateLayout.ASSIGNMENT));
     }
 
     /** The process that was started last, alive or not. */
     public Optional<ProcessRecord> process() {
-        return StateFiles.read(path.resolve("process.json"), ProcessRecord.class);
+        return StateFiles.read(path.resolve(StateLayout.PROCESS), ProcessRecord.class);
     }
 
     /** The process of the masternode, if it runs. */
@@ -84,7 +88,7 @@ public record NodeFolder(Path path) {
     }
 
     public void recordProcess(ProcessRecord process) {
-        StateFiles.write(path.resolve("process.json"), process);
+        StateFiles.write(path.resolve(StateLayout.PROCESS), process);
     }
 
     /** Whether the user has stopped the masternode. */

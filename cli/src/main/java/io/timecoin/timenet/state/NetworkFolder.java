@@ -1,5 +1,8 @@
-package io.timecoin.cli.context;
+package io.timecoin.timenet.state;
 
+import io.timecoin.cli.context.StateLayout;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
 import io.timecoin.cli.CommandException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
@@ -55,7 +58,7 @@ public record NetworkFolder(Path path) {
     }
 
     private Path desiredFile() {
-        return path.resolve("network.yaml");
+        return path.resolve(StateLayout.MANIFEST);
     }
 
     /** Returns the stored status, which is empty before the first reconcile. */
@@ -79,7 +82,7 @@ public record NetworkFolder(Path path) {
     }
 
     public Path genesis() {
-        return path.resolve("genesis.json");
+        return path.resolve(StateLayout.GENESIS);
     }
 
     /** Addresses and identities of the masternodes, read by each node. */
@@ -153,7 +156,7 @@ public record NetworkFolder(Path path) {
     }
 
     public Path ports() {
-        return path.resolve("ports.json");
+        return path.resolve(StateLayout.PORTS);
     }
 
     public NodeFolder node(String name) {
@@ -171,7 +174,7 @@ public record NetworkFolder(Path path) {
     }
 
     private Path nodesFolder() {
-        return path.resolve("nodes");
+        return path.resolve(StateLayout.NODES);
     }
 
     public Path events() {

@@ -1,4 +1,4 @@
-package io.timecoin.cli.context;
+package io.timecoin.timenet.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

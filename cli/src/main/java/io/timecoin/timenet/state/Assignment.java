@@ -1,4 +1,4 @@
-package io.timecoin.cli.context;
+package io.timecoin.timenet.state;
 
 import static java.util.Objects.requireNonNullElse;
 
