@@ -16,15 +16,19 @@
     <module>node-image/core</module>
     <module>node-image/api</module>
     <module>node-image/node</module>
-    <module>wallet</module>
+    <module>node-image/wallet</module>
+    <module>node-image/cli-support</module>
+    <module>node-image/time-cli</module>
     <module>operator/rollout</module>
     <module>operator/platform</module>
     <module>operator/console</module>
     <module>operator/controller</module>
-    <module>cli</module>
-    <module>tools</module>
-    <module>testcontainers</module>
-    <module>e2e</module>
+    <module>operator/timenet</module>
+    <module>operator/testcontainers</module>
+    <module>e2e/simulator</module>
+    <module>e2e/bench</module>
+    <module>operator/release</module>
+    <module>e2e/tests</module>
     <module>.ci/lint</module>
     <module>.ci/lint/main</module>
     <module>.ci/lint/tests</module>
@@ -151,7 +155,33 @@
       </dependency>
       <dependency>
         <groupId>io.timecoin</groupId>
-        <artifactId>time-tools</artifactId>
+        <artifactId>time-cli-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.timecoin</groupId>
+        <artifactId>time-cli-support</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.timecoin</groupId>
+        <artifactId>time-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.timecoin</groupId>
+        <artifactId>time-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.timecoin</groupId>
+        <artifactId>time-bench</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.timecoin</groupId>
+        <artifactId>time-release</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

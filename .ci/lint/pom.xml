@@ -30,7 +30,7 @@
     <!-- These bring every other module and its libraries. -->
     <dependency>
       <groupId>io.timecoin</groupId>
-      <artifactId>time-tools</artifactId>
+      <artifactId>time-release</artifactId>
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>
@@ -57,6 +57,12 @@
     <dependency>
       <groupId>io.timecoin</groupId>
       <artifactId>time-node-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-cli-support</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

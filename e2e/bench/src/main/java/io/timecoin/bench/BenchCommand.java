@@ -1,0 +1,38 @@
+package io.timecoin.bench;
+
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.TimenetCommand;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** Implements {@code timenet bench}, the parent command of the benchmarks. */
+@Command(
+        name = "bench",
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Benchmarks networks, locally or on Kubernetes.")
+public final class BenchCommand {
+    private BenchCommand() {}
+
+    /** Entry point that the launcher runs for {@code timenet bench}; the arguments include {@code bench}. */
+    public static void main(String[] arguments) {
+        CliContext context = CliContext.ofProcess();
+        System.exit(context.terminal().execute(timenetWithBenchmarks(context), arguments));
+    }
+
+    /** The whole {@code timenet} command line, as users see it. */
+    public static CommandLine timenetWithBenchmarks(CliContext context) {
+        return TimenetCommand.commandLine(context, commandLine(context));
+    }
+
+    private static CommandLine commandLine(CliContext context) {
+        return new CommandLine(new BenchCommand())
+                .addSubcommand(new BenchStart(context))
+                .addSubcommand(new BenchTestnet(context))
+                .addSubcommand(new BenchNode(context))
+                .addSubcommand(new BenchRollout(context))
+                .addSubcommand(new BenchMoney(context))
+                .addSubcommand(new BenchWallet(context))
+                .addSubcommand(new BenchGrowth(context))
+                .addSubcommand(new BenchScale(context));
+    }
+}

@@ -1,0 +1,70 @@
+package io.timecoin.bench;
+
+import io.timecoin.bench.harness.BenchSandbox;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.image.Image;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Benchmarks a network's payment throughput and latency. */
+@Command(
+        name = "money",
+        description =
+                "Measures the default local network under peak, excessive, steady and burst load, then "
+                        + "with a large UTXO set, and prints medians. A round takes about four minutes.")
+final class BenchMoney extends Benchmark {
+
+    @Option(
+            names = "--rounds",
+            description = "Number of runs of each load; 0 skips them. Default: ${DEFAULT-VALUE}.")
+    private int rounds = 5;
+
+    @Option(
+            names = "--coins",
+            description =
+                    "UTXO count for the memory measurement in each round; 0 skips it. Default: "
+                            + "${DEFAULT-VALUE}.")
+    private int coins = 1_000_000;
+
+    @Option(
+            names = "--beside",
+            paramLabel = "PROGRAM",
+            description =
+                    "Run this program after each round, which measures another network on this"
+                            + " machine, and print ratios. Its last line is JSON with"
+                            + " committedPerSecond and latencyMillis.median.")
+    private Optional<Path> beside = Optional.empty();
+
+    BenchMoney(CliContext context) {
+        super(context);
+    }
+
+    @Override
+    void measure(BenchSandbox sandbox) throws Exception {
+        if (rounds < 0 || coins < 0 || rounds + coins == 0) {
+            throw CommandException.badInput(
+                    "--rounds and --coins must be 0 or more, and one of them more than 0");
+        }
+        if (beside.isPresent() && rounds == 0) {
+            throw CommandException.badInput("--beside needs rounds: --rounds must be 1 or more");
+        }
+
+        Optional<ComparisonRound> peer =
+                beside.map(program -> new ComparisonRound(program, samples));
+        Image image = sandbox.image(IMAGE);
+        for (int i = 1; i <= rounds; i++) {
+            announce(i, rounds);
+            new PaymentRound(sandbox, samples).run(i == rounds);
+            if (peer.isPresent()) {
+                peer.get().run();
+            }
+        }
+        for (int i = 0; coins > 0 && i < Math.max(1, rounds); i++) {
+            context.terminal().printErr("creating " + coins + " coins");
+            new LargeUtxoSetRound(sandbox, image, samples).run(coins);
+        }
+    }
+}

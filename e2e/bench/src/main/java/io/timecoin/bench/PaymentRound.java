@@ -1,0 +1,179 @@
+package io.timecoin.bench;
+
+import io.timecoin.api.Calls;
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
+import io.timecoin.bench.harness.BenchSandbox;
+import io.timecoin.bench.load.SignedLoad;
+import io.timecoin.bench.load.SignedPayments;
+import io.timecoin.bench.metrics.BenchMetric;
+import io.timecoin.bench.metrics.NodeScrape;
+import io.timecoin.bench.metrics.PaymentBenchMetrics;
+import io.timecoin.bench.metrics.ProcessStats;
+import io.timecoin.bench.metrics.Samples;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.load.Confirmations;
+import io.timecoin.timenet.load.LoadPlan;
+import io.timecoin.timenet.load.LoadReport;
+import io.timecoin.timenet.load.LoadRun;
+import io.timecoin.timenet.local.LocalFunds;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.Networks;
+import io.timecoin.timenet.state.NodeFolder;
+import io.timecoin.wallet.WalletException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/** Starts a network, runs peak, steady, excessive and burst load against it, and stops it. */
+record PaymentRound(BenchSandbox sandbox, Samples samples) {
+    private static final Duration GRACE = Duration.ofMinutes(2);
+
+    /** Double spends per thousand spends. */
+    private static final int DOUBLE_SPENDS = 10;
+
+    /** Payments sent before measuring, so that the nodes' JIT compilers have warmed up. */
+    private static final int WARM_UP = 30_000;
+
+    private static final int SUSTAINED = 30_000;
+
+    /** Payments for {@link #OVERLOAD_TIME}; rejected ones are reused. */
+    private static final int OVERLOAD = 25_000;
+
+    private static final Duration OVERLOAD_TIME = Duration.ofSeconds(10);
+    private static final Duration IDLE_TIME = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final String MISSED = "time_node_slots_missed_total";
+    private static final String FINALIZED = "time_node_transactions_total{fate=\"finalized\"}";
+    private static final LoadPlan STEADY = new LoadPlan(100, 20, DOUBLE_SPENDS, GRACE);
+    private static final LoadPlan BURST = new LoadPlan(10_000, 1, 0, GRACE);
+
+    /** Runs the round; with {@code rests}, waits a minute at the end and measures memory again. */
+    void run(boolean rests)
+            throws IOException, InterruptedException, RpcException, WalletException {
+        try {
+            sandbox.up();
+            NetworkFolder network = Networks.of(sandbox.context()).existing(Optional.empty());
+            LocalFunds funds = new LocalFunds(sandbox.context(), network);
+            loadSigned(funds);
+            LoadReport steady = load(funds, STEADY);
+            samples.add(PaymentBenchMetrics.FINALITY_MEDIAN, steady.medianMillis());
+            samples.add(PaymentBenchMetrics.FINALITY_P99, steady.p99Millis());
+            samples.add(
+                    PaymentBenchMetrics.FINALITY_SPREAD,
+                    steady.p99Millis() / steady.medianMillis());
+            LoadReport burst = load(funds, BURST);
+            samples.add(PaymentBenchMetrics.BURST, (double) burst.finalized());
+            samples.add(PaymentBenchMetrics.CONNECTIONS_LOST, burst.connectionsLost());
+            addPeakMemory(network);
+            if (rests) {
+                Thread.sleep(IDLE_TIME);
+                samples.addAll(
+                        PaymentBenchMetrics.MEMORY_AFTER_LOAD,
+                        NodeScrape.read(funds.nodes()).residentMegabytes());
+            }
+        } finally {
+            sandbox.down();
+        }
+    }
+
+    private void addPeakMemory(NetworkFolder network) throws IOException {
+        for (NodeFolder node : network.nodes()) {
+            ProcessStats.peakMegabytes(node.running().orElseThrow())
+                    .ifPresent(peak -> samples.add(PaymentBenchMetrics.MEMORY_PEAK, peak));
+        }
+    }
+
+    private void loadSigned(LocalFunds funds)
+            throws IOException, InterruptedException, RpcException, WalletException {
+        sandbox.context().terminal().printErr("signing payments");
+        try (SignedLoad load =
+                        new SignedLoad(SignedPayments.sign(funds, WARM_UP + SUSTAINED + OVERLOAD));
+                RpcClient node = new RpcClient(funds.access().getFirst().get())) {
+            Confirmations blocks = new Confirmations(node.call(Calls.blockCount()));
+            load.connect(funds);
+            sandbox.context().terminal().printErr("warming up");
+            load.saturate(WARM_UP);
+            sandbox.context().terminal().printErr("measuring peak throughput");
+            double capacity = sustain(funds, load);
+            sandbox.context().terminal().printErr("offering twice the peak load");
+            overload(funds, load, 2 * capacity);
+            samples.add(PaymentBenchMetrics.LOST, countUnconfirmed(load.accepted(), blocks, node));
+        }
+    }
+
+    private double sustain(LocalFunds funds, SignedLoad load)
+            throws IOException, InterruptedException {
+        NodeScrape before = NodeScrape.read(funds.nodes());
+        Duration ownBefore = ProcessStats.cpuTime(ProcessHandle.current());
+        long start = System.nanoTime();
+        load.saturate(SUSTAINED);
+        double seconds = Samples.secondsSince(start);
+        Duration own = ProcessStats.cpuTime(ProcessHandle.current()).minus(ownBefore);
+        NodeScrape after = NodeScrape.read(funds.nodes());
+        // Excludes the time spent reading metrics, during which no payments are sent.
+        double rate = after.growthSince(before, FINALIZED) / after.nodes().size() / seconds;
+        samples.add(PaymentBenchMetrics.SUSTAINED, rate);
+        double checks = after.rateSince(before, "time_node_signature_check_seconds_sum");
+        double steps = after.rateSince(before, "time_node_step_seconds_sum");
+        percent(PaymentBenchMetrics.CHECKS, checks);
+        percent(PaymentBenchMetrics.CORE, Math.max(0, steps - checks));
+        percent(
+                PaymentBenchMetrics.DISK,
+                after.rateSince(before, "time_node_store_write_seconds_sum"));
+        percent(
+                PaymentBenchMetrics.PARSING,
+                after.rateSince(before, "time_node_parsing_seconds_total"));
+        percent(PaymentBenchMetrics.CPU, after.rateSince(before, "time_node_cpu_seconds_total"));
+        percent(
+                PaymentBenchMetrics.GENERATOR,
+                (double) own.toNanos() / (after.nanos() - before.nanos()));
+        samples.add(PaymentBenchMetrics.MISSED_SLOTS, after.growthSince(before, MISSED));
+        samples.addAll(PaymentBenchMetrics.MEMORY, after.residentMegabytes());
+        return rate;
+    }
+
+    private void overload(LocalFunds funds, SignedLoad load, double rate)
+            throws IOException, InterruptedException, RpcException {
+        NodeScrape before = NodeScrape.read(funds.nodes());
+        SignedLoad.Overload answers = load.offer(rate, OVERLOAD_TIME);
+        int refused = answers.busyMillis().size();
+        percent(
+                PaymentBenchMetrics.OVERLOAD_REFUSED,
+                (double) refused / (refused + answers.finalMillis().size()));
+        samples.add(
+                PaymentBenchMetrics.OVERLOAD_FINAL, Samples.percentile(answers.finalMillis(), 99));
+        samples.add(
+                PaymentBenchMetrics.OVERLOAD_BUSY, Samples.percentile(answers.busyMillis(), 99));
+        samples.add(
+                PaymentBenchMetrics.OVERLOAD_MISSED_SLOTS,
+                NodeScrape.read(funds.nodes()).growthSince(before, MISSED));
+    }
+
+    /** Returns how many of the payments are still not in a block after the grace period. */
+    private static int countUnconfirmed(Set<Hash> payments, Confirmations blocks, RpcClient node)
+            throws RpcException, InterruptedException {
+        long end = System.nanoTime() + GRACE.toNanos();
+        blocks.scanNewBlocks(node);
+        while (blocks.missing(payments) > 0 && System.nanoTime() - end < 0) {
+            Thread.sleep(POLL_INTERVAL);
+            blocks.scanNewBlocks(node);
+        }
+        return blocks.missing(payments);
+    }
+
+    private void percent(BenchMetric measure, double share) {
+        samples.add(measure, 100 * share);
+    }
+
+    private LoadReport load(LocalFunds funds, LoadPlan plan)
+            throws InterruptedException, RpcException, WalletException {
+        try (LoadRun run = new LoadRun(plan, funds, sandbox.context().terminal())) {
+            LoadReport report = run.run();
+            samples.add(PaymentBenchMetrics.LOST, report.lost());
+            samples.add(PaymentBenchMetrics.DOUBLE_SPENT, report.doubleSpent());
+            return report;
+        }
+    }
+}

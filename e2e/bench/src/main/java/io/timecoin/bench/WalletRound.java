@@ -1,0 +1,227 @@
+package io.timecoin.bench;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.timecoin.api.Calls;
+import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
+import io.timecoin.bench.harness.BenchSandbox;
+import io.timecoin.bench.metrics.ProcessStats;
+import io.timecoin.bench.metrics.Samples;
+import io.timecoin.cli.CommandException;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.load.Funds;
+import io.timecoin.timenet.load.GenesisFunds;
+import io.timecoin.timenet.local.LocalFunds;
+import io.timecoin.timenet.state.Networks;
+import io.timecoin.wallet.Coin;
+import io.timecoin.wallet.Mnemonic;
+import io.timecoin.wallet.OwnedKey;
+import io.timecoin.wallet.PendingSpend;
+import io.timecoin.wallet.Spending;
+import io.timecoin.wallet.Wallet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Funds a new wallet on a running network, times its commands as a user runs them, and checks their output. */
+record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
+    /** The value of each reward in units of 10^-8 TIME; its source coin also covers the fee. */
+    private static final long REWARD = 1_000_000;
+
+    private static final long SOURCE = REWARD + Fees.MINIMUM;
+
+    /** Rewards funded by one treasury transaction. */
+    private static final int BATCH = 2_000;
+
+    private static final int SENDERS = 16;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final String PASSPHRASE = "only for a benchmark";
+    private static final JsonMapper JSON = new JsonMapper();
+
+    /** A command's time and peak resident memory, which is 0 if the system does not report it. */
+    record Cost(double seconds, double megabytes) {}
+
+    /** The cost of each command, by its name. */
+    Map<String, Cost> run() throws Exception {
+        LocalFunds funds =
+                new LocalFunds(
+                        sandbox.context(),
+                        Networks.of(sandbox.context()).existing(Optional.empty()));
+        Mnemonic phrase = Mnemonic.generate();
+        Address treasury;
+        try (Funds.Hold _ = funds.lock();
+                RpcClient node = new RpcClient(funds.access().getFirst().get())) {
+            GenesisFunds source = GenesisFunds.of(funds.key(), node);
+            NetworkType network = source.genesis().type();
+            treasury = funds.key().address(network);
+            reward(
+                    source,
+                    Wallet.create(network, source.genesis().hash(), phrase)
+                            .addresses(0, addresses));
+        }
+        Path input = Files.writeString(file("input"), phrase.words());
+        Map<String, Cost> costs = new LinkedHashMap<>();
+        costs.put("restore", measure(input, "wallet", "restore"));
+        costs.put("balance", measure(input, "wallet", "balance", "-o", "json"));
+        require(
+                "coins in the balance",
+                JSON.readTree(file("output").toFile()).path("coins").asInt(),
+                coins);
+        costs.put("CSV history", measure(input, "wallet", "history", "-o", "csv"));
+        require("rows of the history", Files.readAllLines(file("output")).size() - 1, coins);
+        costs.put(
+                "sweep",
+                measure(
+                        input,
+                        "send",
+                        treasury.toString(),
+                        "all",
+                        "--timeout",
+                        "" + TIMEOUT.toSeconds()));
+        measure(input, "wallet", "balance", "-o", "json");
+        require(
+                "coins after the sweep",
+                JSON.readTree(file("output").toFile()).path("coins").asInt(),
+                0);
+        return costs;
+    }
+
+    private void reward(GenesisFunds treasury, List<Address> owners) throws Exception {
+        OwnedKey payer =
+                Wallet.create(treasury.genesis().type(), Hash.ZERO, Mnemonic.generate())
+                        .keys()
+                        .values()
+                        .iterator()
+                        .next();
+        Address from = payer.address(treasury.genesis().type());
+        Hash chain = treasury.genesis().hash();
+        try (ExecutorService senders = Executors.newFixedThreadPool(SENDERS)) {
+            for (int paid = 0; paid < coins; paid += BATCH) {
+                sandbox.context().terminal().printErr("paying rewards: " + paid + " of " + coins);
+                int count = Math.min(BATCH, coins - paid);
+                PendingSpend split = treasury.prepare(Collections.nCopies(count, from), SOURCE);
+                submit(treasury.node(), split.transaction());
+                awaitBlock(treasury.node(), split.txid());
+                List<Future<Hash>> sent = new ArrayList<>();
+                for (int i = 0; i < count; i++) {
+                    List<Coin> input =
+                            List.of(new Coin(new OutPoint(split.txid(), i), SOURCE, from));
+                    List<TxOutput> output =
+                            List.of(
+                                    Spending.output(
+                                            REWARD, owners.get((paid + i) % owners.size())));
+                    sent.add(
+                            senders.submit(() ->
+                                    submit(
+                                            treasury.node(),
+                                            Spending.sign(
+                                                            chain,
+                                                            input,
+                                                            output,
+                                                            _ -> payer.signer(),
+                                                            Instant.now())
+                                                    .transaction())));
+                }
+                for (Future<Hash> one : sent) {
+                    one.get();
+                }
+                awaitBlock(treasury.node(), sent.getLast().get());
+            }
+        }
+    }
+
+    private static Hash submit(RpcClient node, Transaction transaction)
+            throws RpcException, InterruptedException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (true) {
+            try {
+                return node.call(Calls.send(transaction));
+            } catch (RpcException e) {
+                if (!e.isTemporary() || System.nanoTime() - deadline >= 0) {
+                    throw e;
+                }
+                Thread.sleep(POLL);
+            }
+        }
+    }
+
+    private static void awaitBlock(RpcClient node, Hash txid)
+            throws RpcException, InterruptedException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (node.call(Calls.mempool()).contains(txid)) {
+            if (System.nanoTime() - deadline >= 0) {
+                throw CommandException.failed(
+                        "benchmark aborted: "
+                                + txid
+                                + " is not in a block after "
+                                + TIMEOUT.toSeconds()
+                                + " s");
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    private Cost measure(Path input, String... arguments) throws IOException, InterruptedException {
+        String name = "time-cli " + String.join(" ", arguments);
+        sandbox.context().terminal().printErr(name);
+        ProcessBuilder command =
+                new ProcessBuilder(
+                                sandbox.context().requireCheckout().resolve("time-cli").toString())
+                        .redirectInput(input.toFile())
+                        .redirectOutput(file("output").toFile())
+                        .redirectError(ProcessBuilder.Redirect.INHERIT);
+        command.command().addAll(List.of(arguments));
+        command.environment().putAll(sandbox.context().directories().asEnvironment());
+        command.environment().put("TIME_WALLET", file("wallet").toString());
+        command.environment().put("TIME_WALLET_PASSPHRASE", PASSPHRASE);
+        long start = System.nanoTime();
+        Process process = command.start();
+        double peak = 0;
+        while (!process.waitFor(POLL)) {
+            try {
+                peak =
+                        Math.max(
+                                peak,
+                                ProcessStats.residentMegabytes(process.toHandle()).orElse(0.0));
+            } catch (IOException e) {
+                // The /proc entry disappears when the process exits.
+                if (!process.waitFor(Duration.ofSeconds(1))) {
+                    throw e;
+                }
+            }
+        }
+        if (process.exitValue() != 0) {
+            throw CommandException.failed("benchmark aborted: " + name + " failed");
+        }
+        return new Cost(Samples.secondsSince(start), peak);
+    }
+
+    private Path file(String name) {
+        return sandbox.folder().resolve(name + "-" + coins);
+    }
+
+    private static void require(String what, int found, int expected) {
+        if (found != expected) {
+            throw CommandException.failed(
+                    "benchmark aborted: %d %s, expected %d".formatted(found, what, expected));
+        }
+    }
+}

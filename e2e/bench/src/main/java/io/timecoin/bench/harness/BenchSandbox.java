@@ -1,0 +1,84 @@
+package io.timecoin.bench.harness;
+
+import io.timecoin.bench.metrics.Samples;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.command.TimenetCommand;
+import io.timecoin.timenet.image.Image;
+import io.timecoin.timenet.local.ImageSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Isolates a benchmark from the user's networks with its own directories and ports. The output of commands is kept out
+ * of the results.
+ */
+public record BenchSandbox(CliContext context, Path folder) implements AutoCloseable {
+
+    public static BenchSandbox of(CliContext context) throws IOException {
+        Path folder = Files.createTempDirectory("timenet-bench-");
+        BenchSandbox sandbox = new BenchSandbox(context.in(folder), folder);
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(sandbox::cleanUpAfterInterrupt, "end of the benchmark"));
+        return sandbox;
+    }
+
+    /** Cleans up after an interrupted benchmark, so that no orphaned process remains. */
+    private void cleanUpAfterInterrupt() {
+        if (Files.exists(folder)) {
+            ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+            if (Files.exists(folder.resolve("state"))) {
+                down();
+            }
+            close();
+        }
+    }
+
+    /** Returns the image, building it if necessary. */
+    public Image image(String name) {
+        return new ImageSource(context).require(ImageReference.parse(name));
+    }
+
+    /** Starts the checkout's default network, and returns the elapsed seconds. */
+    public double up() throws IOException, InterruptedException {
+        String base = Integer.toString(PortBlock.anyFree(PortBlock.SLOTS).base());
+        Path file = context.requireCheckout().resolve("manifests/networks/testnet.yaml");
+        return seconds("up", file.toString(), "--port-base", base);
+    }
+
+    public void down() {
+        TimenetCommand.commandLine(context).execute("down", "--data");
+    }
+
+    /** Runs a command as a user would, including JVM startup, and returns the elapsed seconds. */
+    public double seconds(String... arguments) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        if (start(arguments).waitFor() != 0) {
+            throw CommandException.failed(
+                    "benchmark aborted: timenet " + String.join(" ", arguments) + " failed");
+        }
+        return Samples.secondsSince(start);
+    }
+
+    /** Starts a command through the launcher, as a user would. */
+    public Process start(String... arguments) throws IOException {
+        ProcessBuilder command =
+                new ProcessBuilder(context.requireCheckout().resolve("timenet").toString())
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT);
+        command.command().addAll(List.of(arguments));
+        command.environment().putAll(context.directories().asEnvironment());
+        return command.start();
+    }
+
+    @Override
+    public synchronized void close() {
+        StateFiles.deleteTree(folder);
+    }
+}

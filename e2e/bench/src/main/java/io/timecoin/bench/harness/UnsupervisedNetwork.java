@@ -1,0 +1,145 @@
+package io.timecoin.bench.harness;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.operator.platform.MasternodeKey;
+import io.timecoin.operator.platform.NodeClient;
+import io.timecoin.operator.rollout.network.Health;
+import io.timecoin.timenet.image.Image;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Runs a private, fully connected network of four unsupervised masternodes. Closing it stops them. */
+public final class UnsupervisedNetwork implements AutoCloseable {
+    private static final int MASTERNODES = 4;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(2);
+
+    private final UnsupervisedNodes nodes;
+    private final PortBlock ports = PortBlock.anyFree(MASTERNODES);
+    private final List<ProcessHandle> processes = new ArrayList<>();
+
+    private UnsupervisedNetwork(UnsupervisedNodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /**
+     * Starts the network and waits for a full mesh.
+     *
+     * @param folder the directory for its files; created if missing
+     * @param blockInterval whole seconds; the first slot opens one interval from now
+     */
+    public static UnsupervisedNetwork start(
+            CliContext context, Image image, Path folder, Duration blockInterval)
+            throws IOException {
+        Files.createDirectories(folder);
+        UnsupervisedNetwork network =
+                new UnsupervisedNetwork(new UnsupervisedNodes(context, image, folder));
+        try {
+            network.start(context, folder, blockInterval);
+            return network;
+        } catch (IOException | RuntimeException e) {
+            network.close();
+            throw e;
+        }
+    }
+
+    private void start(CliContext context, Path folder, Duration blockInterval) throws IOException {
+        List<Member> members = new ArrayList<>();
+        for (int i = 0; i < MASTERNODES; i++) {
+            MasternodeKey key = MasternodeKey.generate();
+            StateFiles.createSecret(nodes.key(name(i)), key.pem());
+            members.add(member(name(i), key.publicKey()));
+        }
+        Instant now = context.clock().instant();
+        StateFiles.writeText(
+                folder.resolve("genesis.json"),
+                new Genesis(
+                                "bench",
+                                NetworkType.TESTNET,
+                                Math.toIntExact(blockInterval.toSeconds()),
+                                now.getEpochSecond(),
+                                members,
+                                List.of())
+                        .toJson());
+        for (int i = 0; i < MASTERNODES; i++) {
+            processes.add(
+                    nodes.start(name(i), ports.p2p(i), ports.rpc(i), othersThan(i)).toHandle());
+        }
+        awaitMesh(context);
+    }
+
+    private List<Integer> othersThan(int slot) {
+        return IntStream.range(0, MASTERNODES)
+                .filter(other -> other != slot)
+                .map(ports::p2p)
+                .boxed()
+                .toList();
+    }
+
+    private void awaitMesh(CliContext context) {
+        try (NodeClient client = new NodeClient(context.clock())) {
+            boolean connected =
+                    Poller.until(
+                            CONNECT_TIMEOUT,
+                            () ->
+                                    IntStream.range(0, MASTERNODES)
+                                            .allMatch(slot -> isConnected(client, slot)));
+            if (!connected) {
+                throw CommandException.failed(
+                        "benchmark aborted: its masternodes did not connect within "
+                                + CONNECT_TIMEOUT);
+            }
+        }
+    }
+
+    private boolean isConnected(NodeClient client, int slot) {
+        return client.health(ports.rpcUri(slot), "") instanceof Health.Answered answer
+                && answer.status().peers().size() == MASTERNODES - 1;
+    }
+
+    private static Member member(String name, PublicKey key) {
+        return new Member(
+                key, MasternodeTier.FREE, Address.of(key, NetworkType.TESTNET).toString(), name);
+    }
+
+    private static String name(int slot) {
+        return "node-" + slot;
+    }
+
+    public List<ProcessHandle> processes() {
+        return List.copyOf(processes);
+    }
+
+    /** The P2P port of the first node. */
+    public int firstPort() {
+        return ports.p2p(0);
+    }
+
+    /** Returns each node's log lines so far. */
+    public List<List<String>> logs() {
+        return IntStream.range(0, MASTERNODES)
+                .mapToObj(i -> StateFiles.readText(nodes.log(name(i))).orElse(""))
+                .map(text -> text.lines().toList())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}

@@ -1,0 +1,96 @@
+package io.timecoin.bench.harness;
+
+import io.timecoin.cli.Poller;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.timenet.image.Image;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs node processes without a supervisor. Closing it stops them. */
+public final class UnsupervisedNodes implements AutoCloseable {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
+    private final CliContext context;
+    private final Image image;
+    private final Path folder;
+    private final List<Process> processes = new ArrayList<>();
+
+    /**
+     * Creates an empty group of nodes.
+     *
+     * @param image the image that all nodes run
+     * @param folder holds {@code genesis.json} and a key {@code NAME.pem} per node; receives each node's data and log
+     */
+    public UnsupervisedNodes(CliContext context, Image image, Path folder) {
+        this.context = context;
+        this.image = image;
+        this.folder = folder;
+    }
+
+    /**
+     * Starts a node.
+     *
+     * @param peers the P2P ports of the peers that it dials
+     */
+    public Process start(String name, int p2p, int rpc, List<Integer> peers) throws IOException {
+        Path configuration = folder.resolve(name + ".yaml");
+        StateFiles.writeText(
+                configuration,
+                """
+                name: %s
+                network: Testnet
+                dataDir: %s
+                genesisFile: %s
+                keyFile: %s
+                p2p: {listen: "127.0.0.1:%d"}
+                rpc: {listen: "127.0.0.1:%d"}
+                peers: %s
+                """
+                        .formatted(
+                                name,
+                                folder.resolve(name),
+                                folder.resolve("genesis.json"),
+                                key(name),
+                                p2p,
+                                rpc,
+                                peers.stream()
+                                        .map("{address: \"127.0.0.1:%d\"}"::formatted)
+                                        .toList()));
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                                image.command(
+                                        context.java(),
+                                        List.of("run", "--config", configuration.toString())))
+                        .directory(folder.toFile())
+                        .redirectInput(new File("/dev/null"))
+                        .redirectErrorStream(true)
+                        .redirectOutput(log(name).toFile());
+        builder.environment().putAll(image.environment());
+        Process process = builder.start();
+        processes.add(process);
+        return process;
+    }
+
+    /** Returns the path of a node's key file. */
+    Path key(String name) {
+        return folder.resolve(name + ".pem");
+    }
+
+    /** Returns the path of a node's log file. */
+    Path log(String name) {
+        return folder.resolve(name + ".log");
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(Process::destroy);
+        if (!Poller.until(STOP_TIMEOUT, () -> processes.stream().noneMatch(Process::isAlive))) {
+            processes.forEach(Process::destroyForcibly);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.timecoin.bench.metrics;
+
+import static io.timecoin.bench.metrics.MetricTarget.atLeast;
+import static io.timecoin.bench.metrics.MetricTarget.atMost;
+import static io.timecoin.bench.metrics.MetricTarget.none;
+
+import java.util.Map;
+
+/** Defines the metrics of the node benchmark. */
+public final class NodeBenchMetrics {
+    public static final BenchMetric SYNC =
+            new BenchMetric("sync of empty blocks, all certificates checked", "/s", atLeast(4_000));
+    public static final BenchMetric MEMORY =
+            new BenchMetric("resident memory after 100,000 blocks", "MB", atMost(120));
+
+    public static final BenchMetric IDLE =
+            new BenchMetric(
+                    "CPU of an idle node at 10-minute blocks, of one core", "%", atMost(0.5));
+    public static final BenchMetric FLOOD =
+            new BenchMetric("garbage sent to a masternode", "MB/s", none());
+    public static final BenchMetric BASELINE_COMMIT =
+            new BenchMetric("commit on this machine without a flood", "ms", none());
+    public static final BenchMetric FLOODED_COMMIT =
+            new BenchMetric("commit under the flood", "ms", none());
+    public static final BenchMetric FLOOD_SLOWDOWN =
+            new BenchMetric("commits slower by", "%", atMost(20));
+
+    /** The simulator's metrics, keyed by the names that it prints. */
+    public static final Map<String, BenchMetric> SIMULATED =
+            Map.of(
+                    "commit.NEAR",
+                    new BenchMetric("commit, links of 1-3 ms", "ms", atMost(10)),
+                    "commit.FAR",
+                    new BenchMetric("commit, links of 10-30 ms", "ms", atMost(80)),
+                    "commit.FARTHEST",
+                    new BenchMetric("commit, links of 50-100 ms", "ms", atMost(300)),
+                    "takeover.NEAR",
+                    new BenchMetric("commit without the leader, 1-3 ms", "ms", atMost(800)),
+                    "takeover.FAR",
+                    new BenchMetric("commit without the leader, 10-30 ms", "ms", atMost(1_000)),
+                    "takeover.FARTHEST",
+                    new BenchMetric("commit without the leader, 50-100 ms", "ms", atMost(1_500)),
+                    "missed.hundred",
+                    new BenchMetric("slots missed by 100 masternodes", "", atMost(0)),
+                    "speed.crowd",
+                    new BenchMetric("64 simulated nodes, of real time", "x", atLeast(20)));
+
+    private NodeBenchMetrics() {}
+}

@@ -1,0 +1,5 @@
+/** Tests of this package. */
+@NullMarked
+package io.timecoin.bench.metrics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,52 @@
+package io.timecoin.simulator.actor;
+
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.List;
+
+/** Simulates a coin owner who signs one valid spend per coin. No voter's report may freeze these coins. */
+public final class HonestOwner {
+    /** Allows for a lock handover, a few rebroadcasts and the longest rounds. */
+    static final Duration FINAL_WITHIN = Duration.ofSeconds(60);
+
+    private final VirtualNetwork network;
+    private final Spender spender;
+    private final Transaction first;
+    private final Transaction second;
+
+    /** Takes one of the spender's coins, and prepares a payment and a child that spends its output. */
+    public HonestOwner(VirtualNetwork network, Spender spender) {
+        this.network = network;
+        this.spender = spender;
+        this.first = spender.pay();
+        this.second = spender.payAfter(first);
+    }
+
+    /** Returns spends for a Byzantine voter to report: a rejected variant of the first, and a forged second. */
+    public List<Transaction> baitFor(VirtualNode liar) {
+        return List.of(
+                spender.withoutFee(first),
+                SpendProof.sign(network.genesis().hash(), second, liar.signer()));
+    }
+
+    /** Submits both payments, and requires that they become final. */
+    public void pay(Simulation simulation) {
+        for (Transaction payment : List.of(first, second)) {
+            spender.resubmitUntil(payment, () -> isFinal(payment));
+            simulation.within(
+                    network,
+                    FINAL_WITHIN,
+                    () -> isFinal(payment),
+                    "an honest owner's coin can be spent");
+        }
+    }
+
+    private boolean isFinal(Transaction payment) {
+        return network.up().stream()
+                .anyMatch(node -> node.disk().certified().contains(payment.txid()));
+    }
+}

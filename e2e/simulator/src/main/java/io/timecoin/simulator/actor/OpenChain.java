@@ -1,0 +1,157 @@
+package io.timecoin.simulator.actor;
+
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.Timescale;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/** Sets up a simulated chain with open admission and rule set 3, together with a registrar and a spender. */
+public final class OpenChain {
+
+    /** Registrations and deregistrations that the registrar can pay for. */
+    private static final int COINS = 60;
+
+    /** A change takes a block for its transaction, one for its motion, and a few more if a leader is not ready for it. */
+    private static final int CHANGE_BLOCKS = 20;
+
+    /** A payment needs no block: it is final after a lock handover and a few rebroadcasts at most. */
+    private static final Duration FINAL_WITHIN = Duration.ofSeconds(30);
+
+    private final Simulation simulation;
+    private final VirtualNetwork network;
+    private final Timescale timescale;
+    private final Spender spender;
+    private final SimulatedRegistrar registrar;
+
+    /** Creates a rule set 1 chain whose nodes have not started. */
+    public OpenChain(Simulation simulation, int voters, Timescale timescale) {
+        this.simulation = simulation;
+        this.timescale = timescale;
+        this.network =
+                simulation.network(
+                        voters,
+                        timescale.interval(),
+                        AdmissionRule.FREE,
+                        SimulatedRegistrar.allocations(COINS));
+        this.spender = new Spender(network, simulation.random(), false);
+        this.registrar = new SimulatedRegistrar(network, simulation.random(), spender);
+        network.nodes().forEach(this::configure);
+    }
+
+    /** A running chain with 2-second blocks and the default timeouts. */
+    public static OpenChain running(Simulation simulation, int voters) {
+        return running(simulation, voters, Timescale.DEFAULT);
+    }
+
+    public static OpenChain running(Simulation simulation, int voters, Timescale timescale) {
+        OpenChain chain = new OpenChain(simulation, voters, timescale);
+        chain.network.startAll();
+        chain.awaitSeats();
+        return chain;
+    }
+
+    public VirtualNetwork network() {
+        return network;
+    }
+
+    public SimulatedRegistrar registrar() {
+        return registrar;
+    }
+
+    /** The membership after the highest head. */
+    public Membership membership() {
+        return network.highest().disk().membership();
+    }
+
+    public int seats() {
+        return network.members().size();
+    }
+
+    public boolean isVoter(VirtualNode node) {
+        return registrar.isMember(node);
+    }
+
+    public boolean isStandby(VirtualNode node) {
+        return membership().standby(node.signer().publicKey()).isPresent();
+    }
+
+    /** Runs until rule set 3 is in force at every running node. */
+    public void awaitSeats() {
+        await(
+                () -> network.up().stream().allMatch(node -> node.disk().rules().hasSeats()),
+                "rule set 3 is in force");
+    }
+
+    /** Adds a node with its own key, without starting it. */
+    public VirtualNode add(String name) {
+        VirtualNode node = network.add(network.keys().signer(name));
+        configure(node);
+        return node;
+    }
+
+    /** Uses mainnet dial timeouts with slow blocks: redialling a lost node every 2 s would dominate a long run. */
+    private void configure(VirtualNode node) {
+        node.config().configure(timescale.settings());
+        if (timescale.interval().compareTo(VirtualNetwork.BLOCK_INTERVAL) > 0) {
+            node.config().configure(PeerSettings.defaults());
+        }
+    }
+
+    /** Starts and registers a new node that has no endorsements. */
+    public VirtualNode standby(String name) {
+        VirtualNode node = add(name);
+        network.start(node);
+        registrar.register(node);
+        await(() -> registrar.isRegistered(node), node + " is registered");
+        return node;
+    }
+
+    /** Every owner endorses the standby, and it gets a seat. */
+    public void seat(VirtualNode standby) {
+        network.nodes().forEach(node -> node.endorse(standby));
+        await(() -> isVoter(standby), standby + " is seated");
+    }
+
+    /** Runs until the condition holds, for at most the time of one membership change. */
+    public void await(BooleanSupplier condition, String sentence) {
+        simulation.within(
+                network, network.blockInterval().multipliedBy(CHANGE_BLOCKS), condition, sentence);
+    }
+
+    /** Runs until the node sees that a quorum of the current voters has taken over the locks. */
+    public void awaitHandover(VirtualNode observer) {
+        await(
+                () ->
+                        observer.disk().membership().number() == membership().number()
+                                && observer.status().seats().quorumTookOver(),
+                "a quorum has taken over the locks");
+    }
+
+    public void runBlocks(int blocks) {
+        network.run(network.blockInterval().multipliedBy(blocks));
+    }
+
+    /** Requires that a new payment becomes final, and that a block carries it. */
+    public void requireLiveness(String circumstances) {
+        Transaction payment = spender.pay();
+        spender.resubmitUntil(payment, () -> isInBlock(payment));
+        simulation.within(
+                network,
+                FINAL_WITHIN,
+                () ->
+                        network.up().stream()
+                                .anyMatch(node -> node.disk().certified().contains(payment.txid())),
+                "a payment is final " + circumstances);
+        await(() -> isInBlock(payment), "a block is decided " + circumstances);
+    }
+
+    private boolean isInBlock(Transaction payment) {
+        return network.highest().disk().transactions().contains(payment.txid());
+    }
+}

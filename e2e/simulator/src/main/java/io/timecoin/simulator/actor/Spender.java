@@ -1,0 +1,181 @@
+package io.timecoin.simulator.actor;
+
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/** Simulates a coin owner who pays periodically, and may send conflicting spends to two masternodes. */
+public final class Spender {
+    private static final String NAME = "spender";
+    private static final int COINS = 60;
+    private static final long COIN = 1_000_000_000;
+    private static final Duration PAUSE = Duration.ofMillis(150);
+
+    private static final Duration RESUBMIT_INTERVAL = Duration.ofSeconds(1);
+
+    /** Time for a payment to become final without faults. */
+    private static final Duration CERTIFIED_AFTER = Duration.ofMillis(500);
+
+    private final VirtualNetwork network;
+    private final Random random;
+    private final Signer owner;
+    private final Hash chainId;
+    private final boolean cheats;
+    private final List<Utxo> coins = new ArrayList<>();
+    private final Map<Hash, Transaction> transactions = new TreeMap<>();
+    private boolean spending;
+
+    /** Creates a spender, which double-spends some coins if {@code cheats} is set. */
+    public Spender(VirtualNetwork network, Random random, boolean cheats) {
+        this.network = network;
+        this.random = random;
+        this.cheats = cheats;
+        this.chainId = network.genesis().hash();
+        this.owner = network.keys().signer(NAME);
+        network.genesis().changes().stream()
+                .map(change -> change.utxo())
+                .filter(utxo -> utxo.value() == COIN)
+                .forEach(coins::add);
+    }
+
+    /** Returns a spender's genesis allocations. */
+    public static List<Genesis.Allocation> allocations() {
+        return allocations(COINS);
+    }
+
+    /** Returns allocations for this many coins. */
+    public static List<Genesis.Allocation> allocations(int coins) {
+        Signer owner = new StubSignatures().signer(NAME);
+        return Collections.nCopies(coins, new Genesis.Allocation(address(owner).toString(), COIN));
+    }
+
+    /** Starts spending, until {@link #stop} or until no coin is left. */
+    public void start() {
+        spending = true;
+        next();
+    }
+
+    /** Signs a spend of each remaining coin, without submitting any. */
+    public List<Transaction> signAll() {
+        return coins.stream().map(this::payment).toList();
+    }
+
+    /** Signs a spend of one remaining coin, without submitting it. */
+    Transaction pay() {
+        return payment(coins.removeLast());
+    }
+
+    /** Signs a spend of the payment's first output, without submitting it. */
+    Transaction payAfter(Transaction parent) {
+        return payment(Utxo.createdBy(parent).getFirst());
+    }
+
+    /** Returns a variant of the payment that nodes reject because it pays no fee. */
+    Transaction withoutFee(Transaction payment) {
+        TxOutput all = new TxOutput(COIN, payment.outputs().getFirst().scriptPubkey());
+        return SpendProof.sign(
+                chainId,
+                new Transaction(TransactionRules.VERSION, payment.inputs(), List.of(all), 0, 0),
+                owner);
+    }
+
+    /** Resubmits the transaction every second until done, because crashed nodes lose their mempool. */
+    void resubmitUntil(Transaction transaction, BooleanSupplier done) {
+        if (!done.getAsBoolean()) {
+            submit(transaction);
+            network.after(RESUBMIT_INTERVAL, () -> resubmitUntil(transaction, done));
+        }
+    }
+
+    public void stop() {
+        spending = false;
+    }
+
+    /** Returns every submitted txid, including those that can never become final. */
+    public Set<Hash> txids() {
+        return transactions.keySet();
+    }
+
+    /** Returns a submitted transaction. */
+    public Transaction transaction(Hash txid) {
+        return Optional.ofNullable(transactions.get(txid)).orElseThrow();
+    }
+
+    private void next() {
+        if (spending && !coins.isEmpty()) {
+            spend(coins.remove(random.nextInt(coins.size())));
+            network.after(PAUSE, this::next);
+        }
+    }
+
+    private void spend(Utxo coin) {
+        Transaction first = payment(coin);
+        boolean twice = cheats && random.nextInt(3) == 0;
+        submit(first);
+        submit(twice ? payment(coin) : first);
+        if (!twice) {
+            child(first);
+        }
+    }
+
+    /** Sometimes spends a payment's output before it is in a block, once it has had time to become final. */
+    private void child(Transaction parent) {
+        Utxo change = Utxo.createdBy(parent).getFirst();
+        if (change.value() > COIN / 8 && random.nextInt(3) == 0) {
+            network.after(CERTIFIED_AFTER, () -> submit(payment(change)));
+        }
+    }
+
+    /** Submits the transaction to a random running node, and records it like the spender's own. */
+    public void submit(Transaction transaction) {
+        transactions.put(transaction.txid(), transaction);
+        List<VirtualNode> up = network.up();
+        if (!up.isEmpty()) {
+            up.get(random.nextInt(up.size())).deliver(new NodeEvent.Submitted(0, transaction));
+        }
+    }
+
+    private Transaction payment(Utxo coin) {
+        long rest = coin.value() - coin.value() / 500 - 200_000;
+        OutPoint outpoint = coin.outpoint();
+        Bytes script = Bytes.utf8(address(owner).toString());
+        Transaction bare =
+                new Transaction(
+                        TransactionRules.VERSION,
+                        List.of(new TxInput(outpoint, Bytes.EMPTY, random.nextInt())),
+                        List.of(
+                                new TxOutput(rest / 2, script),
+                                new TxOutput(rest - rest / 2, script)),
+                        0,
+                        0);
+        return SpendProof.sign(chainId, bare, owner);
+    }
+
+    private static Address address(Signer owner) {
+        return Address.of(owner.publicKey(), NetworkType.TESTNET);
+    }
+}

@@ -1,0 +1,76 @@
+package io.timecoin.simulator.actor;
+
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Fees;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.simulator.network.VirtualNetwork;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Owns one large genesis coin and signs payments of any size, without submitting them. */
+public final class Treasury {
+    /** Inputs of the largest sweep: one more exceeds 1,000,000 bytes. */
+    public static final int MAX_INPUTS = 6_943;
+
+    private static final String NAME = "treasury";
+    private static final long FUNDS = 1_000_000_000_000_000L;
+
+    private final Hash chainId;
+    private final Signer owner;
+    private final Deque<Utxo> coins = new ArrayDeque<>();
+
+    public Treasury(VirtualNetwork network) {
+        this.chainId = network.genesis().hash();
+        this.owner = network.keys().signer(NAME);
+        network.genesis().changes().stream()
+                .map(UtxoChange::utxo)
+                .filter(utxo -> utxo.value() == FUNDS)
+                .forEach(coins::add);
+    }
+
+    /** Returns the treasury's genesis allocation. */
+    public static List<Genesis.Allocation> allocations() {
+        return List.of(new Genesis.Allocation(address(new StubSignatures().signer(NAME)), FUNDS));
+    }
+
+    /** Spends its oldest coins into new ones. An input takes 144 bytes, an output about 54. */
+    public Transaction pay(int inputs, int outputs) {
+        List<Utxo> spent = Stream.generate(coins::remove).limit(inputs).toList();
+        long sum = spent.stream().mapToLong(Utxo::value).sum();
+        TxOutput share =
+                new TxOutput((sum - Fees.least(sum)) / outputs, Bytes.utf8(address(owner)));
+        Transaction payment =
+                SpendProof.sign(
+                        chainId,
+                        new Transaction(
+                                TransactionRules.VERSION,
+                                spent.stream()
+                                        .map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0))
+                                        .toList(),
+                                Collections.nCopies(outputs, share),
+                                0,
+                                0),
+                        owner);
+        coins.addAll(Utxo.createdBy(payment));
+        return payment;
+    }
+
+    private static String address(Signer owner) {
+        return Address.of(owner.publicKey(), NetworkType.TESTNET).toString();
+    }
+}

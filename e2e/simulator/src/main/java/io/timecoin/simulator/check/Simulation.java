@@ -1,0 +1,172 @@
+package io.timecoin.simulator.check;
+
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.simulator.network.ByzantineApprover;
+import io.timecoin.simulator.network.ByzantineVoter;
+import io.timecoin.simulator.network.NetworkObserver;
+import io.timecoin.simulator.network.Violation;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** Holds one run of a scenario: its seed, its networks with their invariant checks, and its assertions. */
+public final class Simulation {
+    private final long seed;
+    private final Random random;
+    private final List<NetworkObserver> observers;
+    private final Set<VirtualNode> excused = new HashSet<>();
+    private final List<Invariants> invariants = new ArrayList<>();
+
+    /**
+     * Creates a run.
+     *
+     * @param observers additional observers that see every effect
+     */
+    public Simulation(long seed, List<NetworkObserver> observers) {
+        this.seed = seed;
+        this.random = new Random(seed);
+        this.observers = List.copyOf(observers);
+    }
+
+    /** Returns the source of the scenario's random choices. */
+    public Random random() {
+        return random;
+    }
+
+    /** Creates a network of stopped masternodes, with invariant checks. */
+    public VirtualNetwork network(int size) {
+        return network(size, List.of());
+    }
+
+    /** The same, with genesis allocations. */
+    public VirtualNetwork network(int size, List<Genesis.Allocation> coins) {
+        return network(size, AdmissionRule.CLOSED, coins);
+    }
+
+    /** The same, with an admission rule. */
+    public VirtualNetwork network(
+            int size, AdmissionRule admission, List<Genesis.Allocation> coins) {
+        return network(size, VirtualNetwork.BLOCK_INTERVAL, admission, coins);
+    }
+
+    /** Creates a closed network with the given block interval. */
+    public VirtualNetwork network(
+            int size, Duration blockInterval, List<Genesis.Allocation> coins) {
+        return network(size, blockInterval, AdmissionRule.CLOSED, coins);
+    }
+
+    /** Creates a network with any block interval and admission rule. */
+    public VirtualNetwork network(
+            int size,
+            Duration blockInterval,
+            AdmissionRule admission,
+            List<Genesis.Allocation> coins) {
+        List<NetworkObserver> watching = new ArrayList<>();
+        VirtualNetwork network =
+                new VirtualNetwork(
+                        size,
+                        blockInterval,
+                        seed + invariants.size(),
+                        new AllOf(watching),
+                        admission,
+                        coins);
+        Invariants holding = new Invariants(network.genesis(), network.keys(), excused::contains);
+        invariants.add(holding);
+        watching.add(holding);
+        watching.add(new EndorsementChecker(network.genesis()));
+        watching.addAll(observers);
+        return network;
+    }
+
+    /** Exempts this node's key from the double-signing check. */
+    public void allowDoubleSigning(VirtualNode node) {
+        excused.add(node);
+    }
+
+    /** Stops checking a node that leaves this chain for a rival one. */
+    public void exclude(VirtualNode node) {
+        node.exemptFromLiveness();
+        invariants.getLast().exclude(node);
+    }
+
+    /** Erases everything that the node has stored, except its key. */
+    public void loseDisk(VirtualNode node) {
+        node.loseDisk();
+        invariants.getLast().allowHeightReset(node);
+    }
+
+    /** Erases the node's blocks and keeps its signing state. */
+    public void resetBlocks(VirtualNode node) {
+        node.disk().clearBlocks();
+        invariants.getLast().allowHeightReset(node);
+    }
+
+    /** Makes a masternode Byzantine in consensus. */
+    public void corrupt(VirtualNetwork network, VirtualNode node) {
+        node.corrupt(
+                new ByzantineVoter(
+                        node.signer(), network.genesis().hash(), new Random(random.nextLong())));
+    }
+
+    /** Makes a masternode Byzantine outside consensus, so that it reports the bait as locked. */
+    public void corruptApprovals(VirtualNetwork network, VirtualNode node, List<Transaction> bait) {
+        node.corrupt(
+                new ByzantineApprover(
+                        node.signer(),
+                        network.genesis().hash(),
+                        bait,
+                        new Random(random.nextLong())));
+    }
+
+    /** Whether the node has proposed a block of its own. */
+    public boolean hasProposed(VirtualNode node) {
+        return invariants.getLast().hasProposed(node);
+    }
+
+    /** Returns the number of commits across all nodes. */
+    public long commits() {
+        return invariants.stream().mapToLong(Invariants::commits).sum();
+    }
+
+    /** Runs until the condition holds and returns the elapsed time; a timeout is a violation. */
+    public Duration within(
+            VirtualNetwork network, Duration limit, BooleanSupplier condition, String sentence) {
+        Instant start = network.now();
+        require(network.runUntil(condition, limit), "not within " + limit + ": " + sentence);
+        return Duration.between(start, network.now());
+    }
+
+    public void require(boolean holds, String sentence) {
+        if (!holds) {
+            throw new Violation(sentence);
+        }
+    }
+
+    private record AllOf(List<NetworkObserver> observers) implements NetworkObserver {
+        @Override
+        public void started(VirtualNode node) {
+            observers.forEach(observer -> observer.started(node));
+        }
+
+        @Override
+        public void beforeEvent(VirtualNode node, NodeEvent event) {
+            observers.forEach(observer -> observer.beforeEvent(node, event));
+        }
+
+        @Override
+        public void performed(VirtualNode node, NodeEffect effect) {
+            observers.forEach(observer -> observer.performed(node, effect));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Runs a simulation under invariant checks, and traces or hashes its effects. */
+@NullMarked
+package io.timecoin.simulator.check;
+
+import org.jspecify.annotations.NullMarked;

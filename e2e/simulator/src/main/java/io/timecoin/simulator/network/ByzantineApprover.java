@@ -1,0 +1,117 @@
+package io.timecoin.simulator.network;
+
+import io.timecoin.node.certificate.finality.ApprovalBatch;
+import io.timecoin.node.certificate.finality.LockReport;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.Attestation;
+import io.timecoin.node.masternode.Heartbeat;
+import io.timecoin.node.wire.FinalityMessage.LockReports;
+import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
+import io.timecoin.node.wire.MasternodeMessage.HeartbeatAttestation;
+import io.timecoin.node.wire.MasternodeMessage.HeartbeatBroadcast;
+import io.timecoin.node.wire.MasternodeMessage.SlotCount;
+import io.timecoin.node.wire.MemberNotice;
+import io.timecoin.node.wire.Message;
+import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/**
+ * Falsifies a voter's approvals, lock reports, heartbeats, attestations and notices. {@link ByzantineVoter} covers
+ * proposals and votes.
+ *
+ * @param bait invalid payments that it approves and reports as locked
+ */
+public record ByzantineApprover(
+        Signer signer, Hash chainId, List<Transaction> bait, Random random) {
+    /** One in this many approvals becomes an early lock report, which is then in place when the set ends. */
+    private static final int EARLY_REPORTS = 20;
+
+    /** Returns the messages that a peer receives instead of the honest one. */
+    List<Message> tamper(Message message) {
+        return switch (message) {
+            case LockReports honest -> report(honest.set());
+            case TransactionApprovals honest when random.nextInt(EARLY_REPORTS) == 0 ->
+                    report(honest.set());
+            case Message honest when random.nextBoolean() -> List.of(honest);
+            case TransactionApprovals honest -> List.of(approvals(honest.set()));
+            case HeartbeatBroadcast honest -> List.of(heartbeat(honest));
+            case HeartbeatAttestation honest -> List.of(attestation(honest));
+            case MemberNotice honest ->
+                    List.of(
+                            MemberNotice.sign(
+                                    chainId,
+                                    honest.number() + random.nextInt(2),
+                                    "nowhere:1",
+                                    random.nextInt(),
+                                    signer));
+            case Message other -> List.of(other);
+        };
+    }
+
+    /** Returns a lock report that hides all real locks, followed by the payments that it names. */
+    public List<Message> report(long set) {
+        return Stream.<Message>concat(
+                        LockReport.sign(chainId, set, txids(), random.nextBoolean(), signer)
+                                .stream()
+                                .map(ByzantineApprover::toWire),
+                        bait.stream().map(TransactionBroadcast::new))
+                .toList();
+    }
+
+    private static LockReports toWire(LockReport part) {
+        return new LockReports(
+                part.set(),
+                part.whole(),
+                part.part(),
+                part.parts(),
+                part.txids(),
+                part.voter(),
+                part.signature(),
+                part.takenOver());
+    }
+
+    private Message approvals(long set) {
+        ApprovalBatch batch = ApprovalBatch.sign(chainId, set, txids(), signer);
+        return new TransactionApprovals(set, batch.txids(), batch.voter(), batch.signature());
+    }
+
+    private Message heartbeat(HeartbeatBroadcast honest) {
+        Heartbeat heartbeat =
+                new Heartbeat(
+                        honest.masternodeAddress(),
+                        random.nextLong(),
+                        honest.timestamp(),
+                        signer.publicKey());
+        return new HeartbeatBroadcast(
+                heartbeat.address(),
+                heartbeat.sequence(),
+                heartbeat.timestamp(),
+                heartbeat.publicKey(),
+                signer.sign(heartbeat.signedBytes()),
+                Optional.of(new SlotCount(Long.MAX_VALUE, Long.MAX_VALUE)));
+    }
+
+    private Message attestation(HeartbeatAttestation honest) {
+        Attestation attestation =
+                new Attestation(
+                        chainId,
+                        honest.witnessAddress(),
+                        honest.witnessTimestamp(),
+                        signer.publicKey());
+        return new HeartbeatAttestation(
+                chainId,
+                attestation.witness(),
+                attestation.publicKey(),
+                attestation.timestamp(),
+                signer.sign(attestation.signedBytes()));
+    }
+
+    private List<Hash> txids() {
+        return bait.stream().map(Transaction::txid).toList();
+    }
+}

@@ -1,0 +1,49 @@
+package io.timecoin.simulator.network;
+
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** Lists the points around a batch write at which a process can crash. */
+public enum CrashPoint {
+    /** The batch is torn: none of it is on disk after the restart. */
+    BEFORE_WRITE,
+    /** Simulates a non-atomic store, unlike the real one: only the first half of the writes is on disk. */
+    IN_THE_MIDDLE,
+    /** The batch is on disk, and no message was sent. */
+    AFTER_WRITE,
+    /** The batch is on disk, and only some peers received its messages. */
+    BETWEEN_SENDS;
+
+    /** Picks one at random. */
+    public static CrashPoint any(Random random) {
+        return values()[random.nextInt(values().length)];
+    }
+
+    /** Returns the effects that still take place. */
+    List<NodeEffect> survivingEffects(List<NodeEffect> effects) {
+        List<Write> writes = NodeEffect.writes(effects);
+        return switch (this) {
+            case BEFORE_WRITE -> List.of();
+            case IN_THE_MIDDLE -> List.copyOf(writes.subList(0, writes.size() / 2));
+            case AFTER_WRITE -> List.copyOf(writes);
+            case BETWEEN_SENDS -> withHalfOfTheSends(writes, effects);
+        };
+    }
+
+    private static List<NodeEffect> withHalfOfTheSends(
+            List<Write> writes, List<NodeEffect> effects) {
+        List<NodeEffect> survivors = new ArrayList<>(writes);
+        effects.stream()
+                .filter(NodeAction.Send.class::isInstance)
+                .map(NodeAction.Send.class::cast)
+                .map(send ->
+                        new NodeAction.Send(
+                                send.to().subList(0, send.to().size() / 2), send.message()))
+                .forEach(survivors::add);
+        return survivors;
+    }
+}

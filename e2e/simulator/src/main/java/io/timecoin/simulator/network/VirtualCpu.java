@@ -1,0 +1,74 @@
+package io.timecoin.simulator.network;
+
+import io.timecoin.node.core.event.NodeAction;
+import io.timecoin.node.core.event.NodeEffect;
+import io.timecoin.node.core.event.NodeReport;
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.peers.api.PeerReport;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Models a node's CPU cost. Work is always counted, and takes virtual time once a scenario sets a speed. The costs are
+ * rough figures from the CPU time of real nodes in {@code bench money} and {@code bench scale}.
+ */
+public final class VirtualCpu {
+    private static final Duration SIGNATURE_CHECK = Duration.ofNanos(100_000);
+
+    /** Handling an event, or sending a message to one peer. */
+    private static final Duration MESSAGE = Duration.ofNanos(200_000);
+
+    /** One end of a TLS handshake, in a JVM that has just started. */
+    private static final Duration HANDSHAKE = Duration.ofMillis(50);
+
+    /** Locking a payment, or committing it with a block. */
+    private static final Duration STORED_PAYMENT = Duration.ofNanos(100_000);
+
+    private Duration used = Duration.ZERO;
+    private Duration charged = Duration.ZERO;
+    private double speed = Double.POSITIVE_INFINITY;
+
+    /** Sets the speed as a share of one core. */
+    public void runAt(double share) {
+        speed = share;
+    }
+
+    boolean isLimited() {
+        return Double.isFinite(speed);
+    }
+
+    /** Whether it has less than a core. */
+    boolean isSlow() {
+        return speed < 1;
+    }
+
+    /** Returns the CPU time across all of the node's restarts. */
+    public Duration used() {
+        return used;
+    }
+
+    void onSignatureCheck() {
+        used = used.plus(SIGNATURE_CHECK);
+    }
+
+    /** Counts a step with these effects, and returns how long it took. */
+    Duration onStep(List<NodeEffect> effects) {
+        used = effects.stream().map(VirtualCpu::cost).reduce(used.plus(MESSAGE), Duration::plus);
+        Duration work = used.minus(charged);
+        charged = used;
+        return Duration.ofNanos(Math.round((double) work.toNanos() / speed));
+    }
+
+    private static Duration cost(NodeEffect effect) {
+        return switch (effect) {
+            case NodeAction.Send send -> MESSAGE.multipliedBy(send.to().size());
+            case NodeAction.Dial _ -> MESSAGE;
+            case NodeReport.Peers(PeerReport.HandshakeBegun _) -> HANDSHAKE;
+            case Write.Lock _, Write.SaveReported _ -> STORED_PAYMENT;
+            case Write.Commit commit ->
+                    STORED_PAYMENT.multipliedBy(commit.block().block().transactions().size());
+            case Write _, NodeAction _, NodeEffect.Arm _, NodeEffect.Restart _, NodeEffect.Stop _ ->
+                    Duration.ZERO;
+        };
+    }
+}

@@ -1,0 +1,266 @@
+package io.timecoin.simulator.network;
+
+import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.masternode.MasternodeTier;
+import io.timecoin.node.masternode.Member;
+import io.timecoin.node.masternode.MemberSet;
+import io.timecoin.node.simulated.StubSignatures;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** Simulates a network of masternodes with one genesis and one virtual clock. It is deterministic for a seed. */
+public final class VirtualNetwork {
+    /** Time between two slots, unless a scenario chooses another. */
+    public static final Duration BLOCK_INTERVAL = Duration.ofSeconds(2);
+
+    private static final int FIRST_PORT = 24_100;
+
+    private final Random random;
+    private final VirtualTime time;
+    private final LinkConditions conditions;
+    private final VirtualLinks links;
+    private final Genesis genesis;
+    private final StubSignatures keys = new StubSignatures();
+    private final List<VirtualNode> nodes = new ArrayList<>();
+    private final NetworkObserver observer;
+    private int added;
+
+    /**
+     * Creates a network of stopped masternodes, one second before the slot of block 1.
+     *
+     * @param admission the rule for joining
+     * @param coins the genesis allocations
+     */
+    public VirtualNetwork(
+            int size,
+            long seed,
+            NetworkObserver observer,
+            AdmissionRule admission,
+            List<Genesis.Allocation> coins) {
+        this(size, BLOCK_INTERVAL, seed, observer, admission, coins);
+    }
+
+    /** The same, with the given block interval. */
+    public VirtualNetwork(
+            int size,
+            Duration blockInterval,
+            long seed,
+            NetworkObserver observer,
+            AdmissionRule admission,
+            List<Genesis.Allocation> coins) {
+        this.random = new Random(seed);
+        this.observer = observer;
+        List<Signer> signers =
+                IntStream.range(0, size).mapToObj(i -> keys.signer("masternode " + i)).toList();
+        this.genesis = genesis(signers, blockInterval, admission, coins);
+        this.time = new VirtualTime(genesis.slotTime(1).minusSeconds(1), random);
+        this.conditions = new LinkConditions(random);
+        this.links = new VirtualLinks(time, conditions);
+        signers.forEach(this::add);
+        LivenessChecker.watch(this);
+    }
+
+    private static Genesis genesis(
+            List<Signer> signers,
+            Duration blockInterval,
+            AdmissionRule admission,
+            List<Genesis.Allocation> coins) {
+        List<Member> members = new ArrayList<>();
+        for (Signer signer : signers) {
+            String name = "node-" + members.size();
+            members.add(
+                    new Member(
+                            signer.publicKey(), MasternodeTier.FREE, "address of " + name, name));
+        }
+        return new Genesis(
+                "simulated",
+                NetworkType.TESTNET,
+                (int) blockInterval.toSeconds(),
+                NetworkType.TESTNET.genesisTime(),
+                admission,
+                members,
+                coins);
+    }
+
+    /** Adds a node, whose key may be shared with another node. */
+    public VirtualNode add(Signer signer) {
+        int number = added++;
+        PeerAddress address = new PeerAddress("node-" + number, FIRST_PORT + number);
+        VirtualNode node = new VirtualNode(this, genesis, signer, keys, address);
+        nodes.add(node);
+        return node;
+    }
+
+    /** Stops a node and removes it permanently. */
+    public void remove(VirtualNode node) {
+        node.crash();
+        nodes.remove(node);
+    }
+
+    public Genesis genesis() {
+        return genesis;
+    }
+
+    public Duration blockInterval() {
+        return Duration.ofSeconds(genesis.blockIntervalSeconds());
+    }
+
+    /** Returns the voters of the height above the highest head. */
+    public MemberSet members() {
+        return highest().disk().membership().set();
+    }
+
+    public StubSignatures keys() {
+        return keys;
+    }
+
+    public Random random() {
+        return random;
+    }
+
+    public LinkConditions conditions() {
+        return conditions;
+    }
+
+    public VirtualTime time() {
+        return time;
+    }
+
+    public VirtualLinks links() {
+        return links;
+    }
+
+    NetworkObserver observer() {
+        return observer;
+    }
+
+    public List<VirtualNode> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    public VirtualNode node(int index) {
+        return nodes.get(index);
+    }
+
+    public List<VirtualNode> up() {
+        return nodes.stream().filter(VirtualNode::isUp).toList();
+    }
+
+    public List<VirtualNode> down() {
+        return nodes.stream().filter(node -> !node.isUp()).toList();
+    }
+
+    /** The masternode that leads round 0 of the height above the highest head. */
+    public VirtualNode nextLeader() {
+        var head = highest().disk().head();
+        Member leader = members().leader(head.hash(), head.height() + 1, 0);
+        return nodes.stream()
+                .filter(node -> node.signer().publicKey().equals(leader.publicKey()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    public void start(VirtualNode node) {
+        node.start(nodes.stream().filter(other -> other != node).map(VirtualNode::asPeer).toList());
+    }
+
+    /** Starts every stopped node. */
+    public void startAll() {
+        down().forEach(this::start);
+    }
+
+    public void crashAll() {
+        up().forEach(VirtualNode::crash);
+    }
+
+    public Instant now() {
+        return time.now();
+    }
+
+    public void after(Duration delay, Runnable action) {
+        time.after(delay, action);
+    }
+
+    public boolean runUntil(BooleanSupplier condition, Duration limit) {
+        return time.runUntil(condition, limit);
+    }
+
+    public void run(Duration duration) {
+        time.run(duration);
+    }
+
+    /** Partitions these nodes from the others; messages are held until the partition heals. */
+    public void partition(Set<VirtualNode> island) {
+        conditions.partition(List.of(island));
+    }
+
+    /** Removes the partition. */
+    public void heal() {
+        conditions.partition(List.of());
+        links.resume();
+    }
+
+    void dial(VirtualNode from, PeerAddress address) {
+        links.dial(
+                from,
+                address,
+                nodes.stream().filter(node -> node.address().equals(address)).findFirst());
+    }
+
+    /** The greatest height that a node has committed. */
+    public long height() {
+        return highest().height();
+    }
+
+    /** Whether progress is required: each key has one process, and the only faults are under a third of liars. */
+    boolean isHealthy() {
+        long liars = nodes.stream().filter(VirtualNode::isByzantine).count();
+        return everyMemberHasOneProcess()
+                && nodes.stream().allMatch(VirtualNode::isHealthy)
+                && conditions.isHealthy()
+                && time.isOrdered()
+                && 3 * liars < members().size();
+    }
+
+    private boolean everyMemberHasOneProcess() {
+        List<PublicKey> keys = nodes.stream().map(node -> node.signer().publicKey()).toList();
+        return Set.copyOf(keys).size() == keys.size()
+                && members().members().stream()
+                        .allMatch(member -> keys.contains(member.publicKey()));
+    }
+
+    /** Returns the node with the lowest height. */
+    public VirtualNode lowest() {
+        return nodes.stream()
+                .reduce((one, other) -> other.height() < one.height() ? other : one)
+                .orElseThrow();
+    }
+
+    /** Returns the node with the highest height. */
+    public VirtualNode highest() {
+        return nodes.stream()
+                .reduce((one, other) -> other.height() > one.height() ? other : one)
+                .orElseThrow();
+    }
+
+    /** Whether every running node has committed the height. */
+    public boolean reached(long height) {
+        return up().stream().allMatch(node -> node.height() >= height);
+    }
+
+    /** The height whose slot opened last. */
+    public long due() {
+        return Duration.between(genesis.slotTime(0), now()).dividedBy(blockInterval());
+    }
+}

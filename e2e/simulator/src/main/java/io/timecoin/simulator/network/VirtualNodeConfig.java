@@ -1,0 +1,136 @@
+package io.timecoin.simulator.network;
+
+import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.consensus.Timeouts;
+import io.timecoin.node.core.state.NodeSettings;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signature;
+import io.timecoin.node.crypto.SignatureVerifier;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.peers.api.LocalNode;
+import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.node.sync.SyncSettings;
+import io.timecoin.node.wire.Capability;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Holds the software version and settings of a simulated node. A change takes effect at its next start. */
+public final class VirtualNodeConfig {
+    private static final PeerSettings TEST_NETWORK =
+            PeerSettings.defaults()
+                    .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(2))
+                    .withDirectionGrace(Duration.ofSeconds(1));
+
+    private record Counting(SignatureVerifier keys, Runnable counter) implements SignatureVerifier {
+        @Override
+        public boolean verify(PublicKey key, Bytes message, Signature signature) {
+            counter.run();
+            return keys.verify(key, message, signature);
+        }
+
+        @Override
+        public boolean isTrustworthy(PublicKey key) {
+            return keys.isTrustworthy(key);
+        }
+    }
+
+    private final Set<NodeId> endorsed = new TreeSet<>();
+    private Optional<Runnable> signatureCounter = Optional.empty();
+    private String version = "1.0.0";
+    private PeerSettings peers = TEST_NETWORK;
+    private SyncSettings sync = SyncSettings.DEFAULT;
+    private RuleSettings rules = RuleSettings.agreeingAfter(Duration.ofDays(1));
+    private List<String> capabilities =
+            List.of(
+                    Capability.CONSENSUS,
+                    Capability.FINALITY,
+                    Capability.MEMBERSHIP,
+                    Capability.STOPPING,
+                    Capability.RELAY,
+                    Capability.NOTICES,
+                    Capability.PROPOSALS,
+                    Capability.CHAINS);
+
+    public void configure(PeerSettings settings) {
+        peers = settings;
+    }
+
+    /** Returns the maximum backoff plus 25 % jitter, for the side that waits to be dialled. */
+    Duration longestDialWait() {
+        return peers.backoff().max().multipliedBy(5).dividedBy(4).plus(peers.directionGrace());
+    }
+
+    public void configure(SyncSettings settings) {
+        sync = settings;
+    }
+
+    public void configure(RuleSettings settings) {
+        rules = settings;
+    }
+
+    public void runVersion(String text) {
+        version = text;
+    }
+
+    /** Imitates a release that stops without asking the other masternodes. */
+    public void runEarlierRelease() {
+        capabilities =
+                capabilities.stream().filter(one -> !one.equals(Capability.STOPPING)).toList();
+    }
+
+    /** Announces long chains and compact proposals, or neither, like release 1.0.0. */
+    public void supportLongChains(boolean supported) {
+        List<String> newer = List.of(Capability.PROPOSALS, Capability.CHAINS);
+        Stream<String> others = capabilities.stream().filter(one -> !newer.contains(one));
+        capabilities = Stream.concat(others, supported ? newer.stream() : Stream.empty()).toList();
+    }
+
+    public boolean coordinatesShutdown() {
+        return capabilities.contains(Capability.STOPPING);
+    }
+
+    void endorse(NodeId masternode) {
+        endorsed.add(masternode);
+    }
+
+    /** The masternodes that its owner has endorsed. */
+    public Set<NodeId> endorsed() {
+        return Set.copyOf(endorsed);
+    }
+
+    public void onSignatureCheck(Runnable counter) {
+        signatureCounter = Optional.of(counter);
+    }
+
+    /** The verifier of a process that starts now. */
+    SignatureVerifier verifier(SignatureVerifier keys, VirtualCpu cpu) {
+        SignatureVerifier charged = new Counting(keys, cpu::onSignatureCheck);
+        return signatureCounter
+                .<SignatureVerifier>map(counter -> new Counting(charged, counter))
+                .orElse(charged);
+    }
+
+    /** The settings of a process that starts now. */
+    NodeSettings settings(Genesis genesis, Signer signer, PeerAddress address, Instant now) {
+        LocalNode local =
+                new LocalNode(
+                        signer,
+                        address.host(),
+                        version,
+                        "Testnet",
+                        genesis.hash(),
+                        now.toEpochMilli(),
+                        capabilities,
+                        Optional.of(address));
+        return new NodeSettings(genesis, local, "", peers, Timeouts.DEFAULT, sync, rules);
+    }
+}

@@ -1,0 +1,246 @@
+package io.timecoin.simulator.scenario;
+
+import io.timecoin.node.certificate.commit.CertifiedBlock;
+import io.timecoin.node.chain.Bincode;
+import io.timecoin.node.chain.BlockRules;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.simulator.actor.Treasury;
+import io.timecoin.simulator.check.InclusionChecker;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Defines scenarios with payments at the protocol's limits and at realistic block intervals. */
+final class CapacityScenarios {
+    private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
+    private static final List<Duration> INTERVALS =
+            List.of(Duration.ofSeconds(2), Duration.ofMinutes(1), TEN_MINUTES);
+
+    /** Time for started nodes to connect and catch up. */
+    private static final Duration STARTUP_TIME = Duration.ofSeconds(5);
+
+    /** Time for an unobstructed payment to become final. */
+    private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Payments with change that fill a block, and a few more. */
+    private static final int FULL_BLOCK = 14_200;
+
+    /** Chained payments that release 1.0.0 accepts between two blocks. */
+    private static final int SHORT_CHAIN = 26;
+
+    private CapacityScenarios() {}
+
+    /** Payments of every size reach a block in time, even if all nodes restart while one is pending. */
+    static void allSizes(Simulation simulation) {
+        for (Duration interval : INTERVALS) {
+            VirtualNetwork network = running(simulation, 4, interval);
+            InclusionChecker.watch(network);
+            Treasury treasury = new Treasury(network);
+            int some = simulation.random().nextInt(2, 2_000);
+            List<Transaction> payments =
+                    List.of(
+                            treasury.pay(1, Treasury.MAX_INPUTS + some + 2),
+                            treasury.pay(1, 1),
+                            treasury.pay(Treasury.MAX_INPUTS, 1),
+                            treasury.pay(some, 1),
+                            treasury.pay(1, 2));
+            for (Transaction payment : payments) {
+                // At a 2 s interval, clients may get BUSY until a block frees space.
+                for (int tries = 1;
+                        !becomesFinal(network, network.node(tries % 4), payment);
+                        tries++) {
+                    simulation.require(
+                            tries < InclusionChecker.BLOCKS
+                                    && interval.compareTo(FINALITY_TIMEOUT) < 0,
+                            describe(payment) + " is refused");
+                }
+                if (payment.inputs().size() == Treasury.MAX_INPUTS) {
+                    network.crashAll();
+                    network.startAll();
+                    network.run(STARTUP_TIME);
+                }
+            }
+            requireInBlocks(simulation, network, payments);
+        }
+    }
+
+    /**
+     * Ten masternodes on 50 Mbit/s links with a 100 ms round trip receive a full block of payments right after
+     * starting, while its leader restarts, and decide it in round 0.
+     *
+     * @param scale divides both the payments and the bandwidth, for the same timing with less work
+     */
+    static void fullBlock(Simulation simulation, int scale) {
+        int payments = FULL_BLOCK / scale;
+        VirtualNetwork network = running(simulation, 10, TEN_MINUTES);
+        network.conditions().latency(Duration.ofMillis(50), Duration.ofMillis(50));
+        network.conditions().bandwidth(50_000_000 / scale);
+        Treasury treasury = new Treasury(network);
+        Transaction coins = treasury.pay(1, payments);
+        simulation.require(
+                becomesFinal(network, network.node(0), coins), describe(coins) + " is refused");
+        requireInBlocks(simulation, network, List.of(coins));
+        long height = network.height() + 1;
+        network.run(
+                Duration.between(network.now(), network.genesis().slotTime(height))
+                        .minusMinutes(1));
+
+        int burst = payments / 10;
+        for (int sent = 0; sent < payments; sent += burst) {
+            if (sent == payments / 2) {
+                network.nextLeader().crash();
+            }
+            VirtualNode node = network.up().get(simulation.random().nextInt(network.up().size()));
+            for (int i = 0; i < burst; i++) {
+                node.deliver(new NodeEvent.Submitted(0, treasury.pay(1, 2)));
+            }
+            network.run(Duration.ofSeconds(1));
+            network.startAll();
+            network.run(sent == payments / 2 ? STARTUP_TIME : Duration.ZERO);
+        }
+        network.run(Duration.between(network.now(), network.genesis().slotTime(height)));
+
+        simulation.within(
+                network,
+                Duration.ofSeconds(2),
+                () -> network.reached(height),
+                "the full block is decided");
+        CertifiedBlock block = network.node(0).block(height).orElseThrow();
+        long bytes = Bincode.size(block.block());
+        simulation.require(block.certificate().round() == 0, "the full block needs further rounds");
+        simulation.require(
+                bytes > BlockRules.MAX_BLOCK_BYTES * 0.999 / scale,
+                "the block has only " + bytes + " bytes");
+    }
+
+    /** On a new network, a chain of a thousand payments between two blocks fits into one block. */
+    static void longChain(Simulation simulation) {
+        VirtualNetwork network = running(simulation, 4, TEN_MINUTES);
+        long height = network.height();
+
+        List<Transaction> chain = submitChain(simulation, network, new Treasury(network), 1_000);
+
+        requireInBlocks(simulation, network, chain);
+        simulation.require(network.height() == height + 1, "the chain takes several blocks");
+    }
+
+    /**
+     * Payment chains stay short while a masternode runs release 1.0.0 or can roll back to it, so that a rollback loses
+     * nothing from the mempool. Long chains are allowed once the rollout is final.
+     */
+    static void longChainsAfterAnUpgrade(Simulation simulation) {
+        VirtualNetwork network =
+                simulation.network(4, Duration.ofMinutes(1), Treasury.allocations());
+        network.nodes().forEach(node -> node.config().supportLongChains(false));
+        network.startAll();
+        network.run(STARTUP_TIME);
+        Treasury treasury = new Treasury(network);
+
+        network.nodes().subList(0, 3).forEach(node -> restart(network, node, true));
+        requireShortChains(
+                simulation, network, treasury, () -> restart(network, network.node(3), true));
+        requireShortChains(
+                simulation,
+                network,
+                treasury,
+                () -> network.nodes().forEach(node -> restart(network, node, false)));
+
+        for (VirtualNode node : network.nodes()) {
+            node.config().configure(RuleSettings.agreeingAfter(Duration.ZERO));
+            restart(network, node, true);
+        }
+        network.nodes().forEach(node -> node.deliver(new NodeEvent.RolloutKnown(true)));
+        simulation.within(
+                network,
+                TEN_MINUTES,
+                () ->
+                        network.nodes().stream()
+                                .allMatch(node -> node.disk().rules().allowsLongChains()),
+                "the rule set for long chains activates");
+        requireInBlocks(
+                simulation, network, submitChain(simulation, network, treasury, 4 * SHORT_CHAIN));
+    }
+
+    /** Checks the chain length limit; {@code meanwhile} runs while the longest allowed chain is pending. */
+    private static void requireShortChains(
+            Simulation simulation, VirtualNetwork network, Treasury treasury, Runnable meanwhile) {
+        long next = network.height() + 1;
+        simulation.within(
+                network, TEN_MINUTES, () -> network.reached(next), "the next block comes");
+        List<Transaction> chain = submitChain(simulation, network, treasury, SHORT_CHAIN);
+        Transaction beyond = treasury.pay(1, 1);
+        for (VirtualNode node : network.nodes()) {
+            simulation.require(
+                    !becomesFinal(network, node, beyond),
+                    "a long chain begins before the rollout is final");
+        }
+        meanwhile.run();
+        requireInBlocks(simulation, network, chain);
+        simulation.require(
+                becomesFinal(network, network.node(0), beyond),
+                "a block makes no room in the chain");
+        requireInBlocks(simulation, network, List.of(beyond));
+    }
+
+    private static void restart(VirtualNetwork network, VirtualNode node, boolean upgraded) {
+        node.crash();
+        node.config().supportLongChains(upgraded);
+        network.start(node);
+        node.deliver(new NodeEvent.RolloutKnown(false));
+        network.run(STARTUP_TIME);
+    }
+
+    private static VirtualNetwork running(Simulation simulation, int size, Duration interval) {
+        VirtualNetwork network = simulation.network(size, interval, Treasury.allocations());
+        network.startAll();
+        network.run(STARTUP_TIME);
+        return network;
+    }
+
+    /** Spends the treasury's only coin again as soon as it is final. */
+    private static List<Transaction> submitChain(
+            Simulation simulation, VirtualNetwork network, Treasury treasury, int length) {
+        List<Transaction> chain = Stream.generate(() -> treasury.pay(1, 1)).limit(length).toList();
+        for (int i = 0; i < length; i++) {
+            simulation.require(
+                    becomesFinal(
+                            network, network.node(simulation.random().nextInt(4)), chain.get(i)),
+                    "payment " + (i + 1) + " in a row is refused");
+        }
+        return chain;
+    }
+
+    private static boolean becomesFinal(
+            VirtualNetwork network, VirtualNode node, Transaction payment) {
+        node.deliver(new NodeEvent.Submitted(0, payment));
+        return network.runUntil(
+                () ->
+                        network.up().stream()
+                                .allMatch(
+                                        other -> other.disk().certified().contains(payment.txid())),
+                FINALITY_TIMEOUT);
+    }
+
+    private static void requireInBlocks(
+            Simulation simulation, VirtualNetwork network, List<Transaction> payments) {
+        List<Hash> newestFirst = payments.reversed().stream().map(Transaction::txid).toList();
+        simulation.within(
+                network,
+                network.blockInterval().multipliedBy(InclusionChecker.BLOCKS),
+                () ->
+                        network.nodes().stream()
+                                .allMatch(node ->
+                                        node.disk().transactions().containsAll(newestFirst)),
+                "every final payment is in a block at every node");
+    }
+
+    private static String describe(Transaction payment) {
+        return "a payment of " + Bincode.size(payment) + " bytes";
+    }
+}

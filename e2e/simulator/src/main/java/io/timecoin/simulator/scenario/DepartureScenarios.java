@@ -1,0 +1,121 @@
+package io.timecoin.simulator.scenario;
+
+import io.timecoin.simulator.actor.OpenChain;
+import io.timecoin.simulator.actor.VirtualOperator;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.SoftwareFault;
+import io.timecoin.simulator.network.Timescale;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Defines scenarios in which voters leave under rule set 3 while others are down or lag. Liveness must hold. */
+final class DepartureScenarios {
+    /** Long enough for every live voter to have led, and for a motion that should not pass to do so. */
+    private static final int WAITING_BLOCKS = 12;
+
+    /** Longer than an operator needs to notice a deregistration and to stop the node. */
+    private static final Duration REPORTS_LOST = Duration.ofSeconds(30);
+
+    private DepartureScenarios() {}
+
+    /** An operator scales four voters to three while one is down. The handover needs the leaver, whose reports are lost at first. */
+    static void oneDownOneLeaving(Simulation simulation) {
+        OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT);
+        VirtualNetwork network = chain.network();
+        VirtualOperator operator = new VirtualOperator(network).scalingWith(chain.registrar());
+        RolloutCoreScenarios.complete(simulation, network, operator, RolloutCoreScenarios.CURRENT);
+        chain.awaitSeats();
+        VirtualNode leaver = network.node(3);
+        network.node(simulation.random().nextInt(3)).crash();
+        leaver.injectFault(SoftwareFault.NO_LOCK_REPORTS);
+
+        operator.scale(3);
+
+        simulation.within(
+                network, Duration.ofMinutes(2), () -> !chain.isVoter(leaver), leaver + " has left");
+        network.run(REPORTS_LOST);
+        leaver.replaceSoftware(Optional.empty());
+        chain.requireLiveness("after " + leaver + " has left");
+        simulation.within(
+                network, Duration.ofMinutes(2), () -> !leaver.isUp(), leaver + " is stopped");
+    }
+
+    /** Of six voters, two are down. A third must wait to leave until one returns, as five would lack a quorum. */
+    static void twoDownOneLeaving(Simulation simulation) {
+        OpenChain chain = OpenChain.running(simulation, 6);
+        VirtualNetwork network = chain.network();
+        VirtualNode leaver = network.node(5);
+        network.node(0).crash();
+        network.node(1).crash();
+
+        chain.registrar().leave(leaver);
+        chain.runBlocks(WAITING_BLOCKS);
+
+        chain.requireLiveness("while " + leaver + " waits to leave");
+        simulation.require(chain.isVoter(leaver), leaver + " leaves without a live quorum");
+        network.start(network.node(0));
+        leave(chain, leaver);
+        chain.requireLiveness("after " + leaver + " has left");
+    }
+
+    /** Of seven voters two are lost, and two owners leave at once. One must wait until a lost voter is unseated. */
+    static void twoLeavingAtOnce(Simulation simulation) {
+        Duration hour = Duration.ofSeconds(80);
+        OpenChain chain =
+                OpenChain.running(
+                        simulation,
+                        7,
+                        new Timescale(
+                                VirtualNetwork.BLOCK_INTERVAL, hour, Timescale.DEFAULT.week()));
+        VirtualNetwork network = chain.network();
+        List<VirtualNode> leavers = network.nodes().subList(5, 7);
+        network.nodes().subList(0, 2).forEach(network::remove);
+
+        leavers.forEach(chain.registrar()::leave);
+        chain.await(() -> chain.seats() < 7, "one has left");
+        chain.runBlocks(WAITING_BLOCKS);
+
+        chain.requireLiveness("after two owners have asked to leave");
+        simulation.require(chain.seats() == 6, "not exactly one of them has left");
+        simulation.within(
+                network,
+                hour.multipliedBy(2),
+                () -> leavers.stream().noneMatch(chain::isVoter),
+                "both have left");
+        chain.requireLiveness("after both have left");
+    }
+
+    /**
+     * One of four voters misses a departure and a seating. Then another is lost, so that only the newcomer can be its
+     * second source for the lock handover.
+     */
+    static void newcomerForwardsLocks(Simulation simulation) {
+        OpenChain chain = OpenChain.running(simulation, 4);
+        VirtualNetwork network = chain.network();
+        VirtualNode lost = network.node(1);
+        VirtualNode lagging = network.node(2);
+        VirtualNode leaver = network.node(3);
+        chain.requireLiveness("at the start");
+        lagging.crash();
+        chain.registrar().leave(leaver);
+        leave(chain, leaver);
+        VirtualNode newcomer = chain.standby("newcomer");
+        chain.seat(newcomer);
+        chain.awaitHandover(newcomer);
+
+        network.remove(lost);
+        network.start(lagging);
+
+        chain.requireLiveness("with the approval of " + lagging);
+    }
+
+    /** Waits for the motion and the lock handover, then removes the leaving node. */
+    private static void leave(OpenChain chain, VirtualNode leaver) {
+        chain.await(() -> !chain.isVoter(leaver), leaver + " has left");
+        chain.awaitHandover(leaver);
+        chain.network().remove(leaver);
+    }
+}

@@ -1,0 +1,135 @@
+package io.timecoin.simulator.scenario;
+
+import io.timecoin.node.certificate.recovery.RecoveryPlan;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.wire.FinalityMessage;
+import io.timecoin.node.wire.TransactionMessage;
+import io.timecoin.simulator.actor.Spender;
+import io.timecoin.simulator.actor.SurvivorGroup;
+import io.timecoin.simulator.actor.Treasury;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Defines scenarios with pending payments when the quorum is lost. A recovery must not reverse a final one. */
+final class PaymentRecoveryScenarios {
+    /** Long enough for approvals, and too short for the payment to reach a block. */
+    private static final Duration APPROVAL_TIME = Duration.ofMillis(200);
+
+    private static final Duration OBSERVATION_TIME = Duration.ofSeconds(10);
+
+    private PaymentRecoveryScenarios() {}
+
+    /** The two survivors have locked conflicting spends and cannot know whether the lost voters certified one. */
+    static void splitCoin(Simulation simulation) {
+        for (boolean certified : List.of(false, true)) {
+            VirtualNetwork network =
+                    QuorumLossScenarios.running(
+                            simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
+            List<VirtualNode> two = network.nodes().subList(0, 2);
+            Transaction spend = new Treasury(network).pay(1, 1);
+            Transaction rival = new Treasury(network).pay(1, 2);
+            network.conditions()
+                    .drop((_, to, message) ->
+                            message instanceof TransactionMessage
+                                    || (two.contains(to) && message instanceof FinalityMessage));
+            submit(network, spend, 0, 2);
+            submit(network, rival, 1);
+            submit(network, certified ? spend : rival, 3);
+            network.run(APPROVAL_TIME);
+            VirtualNode witness = network.node(2);
+            simulation.require(
+                    witness.disk().certified().contains(spend.txid()) == certified,
+                    "the split is not as planned");
+            network.nodes().subList(2, 4).forEach(VirtualNode::crash);
+            network.conditions().stopDropping();
+
+            SurvivorGroup survivors = new SurvivorGroup(simulation, network, two);
+            RecoveryPlan plan = survivors.recover();
+            network.run(OBSERVATION_TIME);
+            simulation.require(
+                    plan.contested().size() == 2, "the plan does not name the rival spends");
+            simulation.require(
+                    two.stream().allMatch(node -> node.disk().certified().isEmpty()),
+                    "a tie is broken without a certificate");
+            if (certified) {
+                SurvivorGroup.accept(witness, plan);
+                network.start(witness);
+                survivors.awaitInBlocks(List.of(spend.txid()));
+            }
+        }
+    }
+
+    /** One survivor holds the certificate of a final payment's parent. The other has locked a conflicting spend. */
+    static void certificateOfOneSurvivor(Simulation simulation) {
+        VirtualNetwork network =
+                QuorumLossScenarios.running(
+                        simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
+        Treasury treasury = new Treasury(network);
+        Transaction parent = treasury.pay(1, 1);
+        Transaction child = treasury.pay(1, 1);
+        VirtualNode misled = network.node(1);
+        network.conditions()
+                .drop((_, to, message) ->
+                        message instanceof TransactionMessage
+                                || (to == misled && message instanceof FinalityMessage));
+        submit(network, new Treasury(network).pay(1, 2), 1);
+        submit(network, parent, 0, 2, 3);
+        network.run(APPROVAL_TIME);
+        submit(network, child, 0, 2, 3);
+        network.run(APPROVAL_TIME);
+        simulation.require(
+                network.node(2).disk().certified().contains(child.txid()),
+                "the child is not final");
+        network.nodes().subList(2, 4).forEach(network::remove);
+
+        SurvivorGroup survivors = new SurvivorGroup(simulation, network, network.nodes());
+        survivors.recover();
+        network.conditions().stopDropping();
+        survivors.awaitInBlocks(List.of(parent.txid(), child.txid()));
+    }
+
+    /** The most voters that a recovery tolerates are lost at a random moment, on slow links and under load. */
+    static void atAnyMoment(Simulation simulation) {
+        Random random = simulation.random();
+        AdmissionRule admission = random.nextBoolean() ? AdmissionRule.CLOSED : AdmissionRule.FREE;
+        VirtualNetwork network =
+                QuorumLossScenarios.running(
+                        simulation, 4 + random.nextInt(4), admission, Spender.allocations());
+        network.conditions().latency(Duration.ofMillis(1), Duration.ofMillis(400));
+        Spender spender = new Spender(network, random, false);
+        spender.start();
+        network.run(Duration.ofMillis(random.nextInt(6_000)));
+        List<VirtualNode> all = new ArrayList<>(network.nodes());
+        Collections.shuffle(all, random);
+        all.subList(network.members().honestWitness(), all.size()).forEach(network::remove);
+        network.conditions().resetLatency();
+        Set<Hash> certified = new TreeSet<>();
+        all.forEach(node -> certified.addAll(node.disk().certified()));
+        if (random.nextBoolean()) {
+            network.crashAll();
+            network.startAll();
+        }
+
+        SurvivorGroup survivors = new SurvivorGroup(simulation, network, network.nodes());
+        survivors.recover();
+        spender.stop();
+        survivors.awaitInBlocks(certified);
+    }
+
+    private static void submit(VirtualNetwork network, Transaction payment, int... nodes) {
+        for (int index : nodes) {
+            network.node(index).deliver(new NodeEvent.Submitted(0, payment));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.timecoin.simulator.scenario;
+
+import io.timecoin.node.chain.OutPoint;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.simulator.actor.Spender;
+import io.timecoin.simulator.check.InclusionChecker;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Defines scenarios with payments on a healthy network and under faults. */
+final class PaymentScenarios {
+    private static final Duration LOAD_TIME = Duration.ofSeconds(12);
+
+    /** Time for two blocks to include the certified payments, even after a failed round or two. */
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
+
+    private PaymentScenarios() {}
+
+    /** Without faults, every payment becomes final and reaches a block at every node. */
+    static void everyPayment(Simulation simulation) {
+        VirtualNetwork network = simulation.network(4, Spender.allocations());
+        Spender spender = new Spender(network, simulation.random(), false);
+        InclusionChecker.watch(network);
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+        spender.start();
+        network.run(LOAD_TIME);
+        spender.stop();
+        Set<Hash> all = spender.txids();
+        simulation.within(
+                network,
+                SETTLE_TIMEOUT,
+                () ->
+                        network.nodes().stream()
+                                .allMatch(node -> node.disk().transactions().containsAll(all)),
+                "every payment is in a block at every node");
+    }
+
+    /** Under random faults and double spends, no coin gets two certificates, and certified payments reach a block. */
+    static void doubleSpends(Simulation simulation) {
+        VirtualNetwork network =
+                simulation.network(simulation.random().nextInt(3, 6), Spender.allocations());
+        Spender spender = new Spender(network, simulation.random(), true);
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+        spender.start();
+        RandomFaultScenarios.run(simulation, network);
+        spender.stop();
+        settle(simulation, network, spender);
+    }
+
+    /** Requires that no final payment is lost and no coin is certified twice. */
+    static void settle(Simulation simulation, VirtualNetwork network, Spender spender) {
+        simulation.within(
+                network,
+                SETTLE_TIMEOUT.multipliedBy(
+                        network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL)),
+                () -> network.nodes().stream().allMatch(node -> isSettled(network, node)),
+                "all that is certified is in a block at every node");
+        checkCertificates(simulation, network, spender);
+    }
+
+    private static boolean isSettled(VirtualNetwork network, VirtualNode node) {
+        Set<Hash> certified = new TreeSet<>();
+        network.nodes().forEach(other -> certified.addAll(other.disk().certified()));
+        return node.disk().transactions().containsAll(certified);
+    }
+
+    private static void checkCertificates(
+            Simulation simulation, VirtualNetwork network, Spender spender) {
+        Map<OutPoint, Hash> spentBy = new TreeMap<>();
+        for (VirtualNode node : network.nodes()) {
+            for (Hash txid : node.disk().certified()) {
+                Transaction transaction = spender.transaction(txid);
+                for (OutPoint spend : transaction.spends()) {
+                    Hash first = spentBy.putIfAbsent(spend, txid);
+                    simulation.require(
+                            first == null || first.equals(txid),
+                            spend + " is certified for " + first + " and for " + txid);
+                }
+            }
+        }
+        simulation.require(!spentBy.isEmpty(), "no payment became final");
+    }
+}

@@ -1,0 +1,159 @@
+package io.timecoin.simulator.scenario;
+
+import io.timecoin.node.certificate.commit.MembershipProof;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.core.event.NodeEvent;
+import io.timecoin.node.masternode.Membership;
+import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.node.sync.BlockSource;
+import io.timecoin.simulator.actor.OpenChain;
+import io.timecoin.simulator.actor.VirtualOperator;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.Timescale;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Defines scenarios in which new rule set 3 masternodes cannot vote or halt the chain until endorsed. */
+final class RegistrationScenarios {
+    private static final int REGISTRATIONS = 50;
+
+    /** Registered nodes that run for a while; if they were voters, stopping them could break the quorum. */
+    private static final int RUNNING = 3;
+
+    /** Earlier rule sets admit one registration per block, so these are still queued when rule set 3 activates. */
+    private static final int QUEUED = 3;
+
+    /** One attempt in five fails to activate at the right block. */
+    private static final int ATTEMPTS = 20;
+
+    private RegistrationScenarios() {}
+
+    /** Fifty unendorsed nodes register with four voters. Those that ran disappear, and one voter crashes. */
+    static void flood(Simulation simulation) {
+        OpenChain chain = OpenChain.running(simulation, 4);
+        VirtualNetwork network = chain.network();
+        List<VirtualNode> strangers =
+                IntStream.range(0, REGISTRATIONS)
+                        .mapToObj(i -> chain.add("stranger " + i))
+                        .toList();
+        strangers.subList(RUNNING, REGISTRATIONS).forEach(network::remove);
+        network.startAll();
+        strangers.forEach(chain.registrar()::register);
+        chain.await(
+                () -> strangers.stream().allMatch(chain.registrar()::isRegistered),
+                "all are registered");
+        chain.runBlocks(8);
+
+        strangers.subList(0, RUNNING).forEach(network::remove);
+        network.node(simulation.random().nextInt(4)).crash();
+
+        chain.requireLiveness("with 50 silent standbys and one voter down");
+        simulation.require(chain.membership().number() == 0, "registrations change the voters");
+    }
+
+    /** Rule set 3 activates while registrations wait in the earlier rule set's queue. */
+    static void activationWithQueue(Simulation simulation) {
+        simulation.require(
+                IntStream.range(0, ATTEMPTS).anyMatch(_ -> activates(simulation)),
+                "rule set 3 never meets a queue");
+    }
+
+    /** Returns false if a newly joined leader delayed the activation, so that the queue advanced. */
+    private static boolean activates(Simulation simulation) {
+        OpenChain chain = new OpenChain(simulation, 4, Timescale.DEFAULT);
+        VirtualNetwork network = chain.network();
+        List<VirtualNode> guests =
+                IntStream.range(0, QUEUED).mapToObj(i -> chain.add("guest " + i)).toList();
+        // The voters agree when their rollout completes, and do not wait for the signal of one that
+        // has just joined.
+        RuleSettings impatient =
+                new RuleSettings(
+                        Duration.ofDays(1),
+                        Timescale.DEFAULT.hour(),
+                        Timescale.DEFAULT.week(),
+                        Instant.MIN);
+        network.nodes().forEach(node -> node.config().configure(impatient));
+        network.startAll();
+        chain.await(() -> network.reached(2), "the first blocks are decided");
+
+        guests.forEach(chain.registrar()::register);
+        network.nodes().forEach(node -> node.deliver(new NodeEvent.RolloutKnown(true)));
+        chain.await(() -> network.highest().disk().rules() == RuleSet.SECOND, "rule set 2 begins");
+        Membership before = chain.membership();
+        long next = network.height() + 1;
+        chain.await(() -> network.reached(next), "the next block is decided");
+        if (before.waiting().isEmpty() || !network.highest().disk().rules().hasSeats()) {
+            return false;
+        }
+        chain.runBlocks(QUEUED);
+
+        simulation.require(
+                network.members().equals(before.set()), "queued registrations get seats");
+        simulation.require(
+                guests.stream().allMatch(chain.registrar()::isRegistered),
+                "a queued registration is lost");
+        chain.requireLiveness("after the activation");
+        return true;
+    }
+
+    /** A second owner's operator adds two masternodes to four. Scaling completes before endorsement seats them. */
+    static void twoJoinFour(Simulation simulation) {
+        OpenChain chain = OpenChain.running(simulation, 4);
+        VirtualNetwork network = chain.network();
+        List<VirtualNode> guests = List.of(chain.add("guest 0"), chain.add("guest 1"));
+        VirtualOperator operator =
+                new VirtualOperator(network, guests).scalingWith(chain.registrar()).joining();
+
+        operator.apply(RolloutCoreScenarios.CURRENT);
+
+        simulation.within(
+                network,
+                Duration.ofMinutes(2),
+                () -> guests.stream().allMatch(chain::isStandby),
+                "both guests are standbys");
+        chain.await(() -> operator.isTrue("Scaled"), "Scaled is true without an endorsement");
+        chain.runBlocks(6);
+        simulation.require(operator.isTrue("Scaled"), "Scaled is true only for a moment");
+        simulation.require(chain.seats() == 4, "the guests' own endorsement gives them seats");
+        guests.forEach(chain::seat);
+        network.node(0).crash();
+        network.node(1).crash();
+        chain.requireLiveness("with the guests' votes");
+    }
+
+    /**
+     * A membership proof for a snapshot or light client omits a seat motion. The newcomer is down by then, so later
+     * certificates and rewards also match the voters before the motion.
+     */
+    static void omittedMotion(Simulation simulation) {
+        OpenChain chain = OpenChain.running(simulation, 4);
+        VirtualNetwork network = chain.network();
+        VirtualNode newcomer = chain.standby("newcomer");
+        long registered = network.height();
+        chain.seat(newcomer);
+        long seated = network.height();
+        newcomer.crash();
+        chain.await(() -> network.reached(seated + 2), "blocks follow the motion");
+        long head = network.height();
+
+        simulation.require(
+                proofError(network, List.of(registered, seated, head)).isEmpty(),
+                "the complete proof is refused");
+        simulation.require(
+                proofError(network, List.of(registered, head)).isPresent(),
+                "a proof without the seat motion is accepted");
+    }
+
+    private static Optional<String> proofError(VirtualNetwork network, List<Long> heights) {
+        MembershipProof proof = new MembershipProof(network.genesis(), network.keys());
+        BlockSource blocks = network.highest().disk().load().blocks();
+        return heights.stream()
+                .flatMap(height -> proof.take(blocks.block(height).orElseThrow()).stream())
+                .findFirst();
+    }
+}

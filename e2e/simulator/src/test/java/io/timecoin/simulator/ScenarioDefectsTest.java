@@ -1,0 +1,29 @@
+package io.timecoin.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.simulator.scenario.Defect;
+import io.timecoin.simulator.scenario.DefectiveBuild;
+import io.timecoin.simulator.scenario.RecoveryDefects;
+import io.timecoin.simulator.scenario.SeatDefects;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** The scenarios about seats and recovery fail when the defect that they are about is planted. */
+@Tag("slow")
+class ScenarioDefectsTest {
+    static final List<Defect> ALL =
+            Stream.concat(SeatDefects.ALL.stream(), RecoveryDefects.ALL.stream()).toList();
+
+    private static final DefectiveBuild BUILD = new DefectiveBuild(ALL);
+
+    @ParameterizedTest(name = "{0}")
+    @FieldSource("ALL")
+    void isFound(Defect defect) throws ReflectiveOperationException {
+        assertThat(BUILD.firstViolation(defect))
+                .hasValueSatisfying(printed -> assertThat(printed).contains(defect.violation()));
+    }
+}

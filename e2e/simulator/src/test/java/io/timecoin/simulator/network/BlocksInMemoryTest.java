@@ -1,0 +1,27 @@
+package io.timecoin.simulator.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.scenario.LargeNetworkScenarios;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** As many full blocks as the status names would not fit into the heap of a node. */
+class BlocksInMemoryTest {
+    @Test
+    void aNodeNamesItsRecentBlocksAndHoldsOnlyTwoOfThem() {
+        VirtualNode node =
+                LargeNetworkScenarios.runOnSchedule(
+                                new Simulation(1, List.of()), 4, Duration.ofMinutes(1))
+                        .node(0);
+
+        node.disk().pruneBelow(node.height());
+
+        assertThat(node.block(node.height() - 1)).isPresent();
+        assertThat(node.block(node.height() - 2)).isEmpty();
+        assertThat(node.status().chain().recent()).hasSize(NodeStatus.Chain.RECENT);
+    }
+}

@@ -1,0 +1,140 @@
+package io.timecoin.simulator.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.core.event.Write;
+import io.timecoin.node.masternode.AdmissionRule;
+import io.timecoin.node.status.NodeStatus.Payments;
+import io.timecoin.simulator.actor.SimulatedRegistrar;
+import io.timecoin.simulator.actor.Spender;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.scenario.MembershipScenarios;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who approves payments, as each node tells it (api.md, Status), after masternodes have left and stores were lost. */
+class LostStoresTest {
+    /** Blocks have to carry what the lost approvals helped to certify. */
+    private static final Duration APPROVING = VirtualNetwork.BLOCK_INTERVAL.multipliedBy(30);
+
+    private final Simulation simulation = new Simulation(1, List.of());
+    private final VirtualNetwork network =
+            simulation.network(4, AdmissionRule.FREE, SimulatedRegistrar.allocations());
+
+    @Test
+    void aNetworkThatGrewAndShrankStandsTheLossOfOneStoreAfterTheOther() {
+        Spender spender = new Spender(network, simulation.random(), false);
+        SimulatedRegistrar registrar =
+                new SimulatedRegistrar(network, simulation.random(), spender);
+        network.startAll();
+        network.run(Duration.ofSeconds(4));
+        List<VirtualNode> guests = new ArrayList<>();
+        for (int number = 4; number < 7; number++) {
+            guests.add(
+                    MembershipScenarios.join(
+                            simulation, network, registrar, "masternode " + number));
+        }
+        guests.forEach(guest -> MembershipScenarios.leave(simulation, network, registrar, guest));
+
+        for (VirtualNode node : network.nodes().subList(0, 2)) {
+            node.crash();
+            simulation.loseDisk(node);
+            network.start(node);
+            network.run(Duration.ofSeconds(4));
+            assertThat(payments(node).reason())
+                    .isEqualTo(
+                            "lacks the record of what its key has approved, and waits until blocks carry that");
+            simulation.within(
+                    network,
+                    APPROVING,
+                    () -> payments(node).approves(),
+                    node + " approves payments again");
+        }
+
+        assertThat(network.nodes()).allMatch(node -> payments(node).approves());
+        assertThat(network.node(2).status().consensus().members())
+                .hasSize(4)
+                .allMatch(member -> member.lastApproval().isPresent());
+    }
+
+    @Test
+    void aRestartDoesNotEndTheAbstentionOfAMasternodeThatLostItsStore() {
+        network.startAll();
+        network.run(Duration.ofSeconds(6));
+        VirtualNode node = network.node(0);
+        long lostAt = node.height();
+        node.crash();
+        simulation.loseDisk(node);
+        network.start(node);
+        simulation.within(
+                network, APPROVING, () -> node.disk().record().isPresent(), node + " signs again");
+
+        node.crash();
+        network.start(node);
+        simulation.within(
+                network,
+                APPROVING,
+                () -> payments(node).approves(),
+                node + " approves payments again");
+
+        assertThat(node.height()).isGreaterThan(lostAt + 18);
+    }
+
+    @ParameterizedTest(name = "killed as soon as it has the blocks: {0}")
+    @ValueSource(booleans = {false, true})
+    void aMasternodeThatIsPutBackFromADiskSnapshotAbstains(boolean killed) {
+        network.startAll();
+        network.run(Duration.ofSeconds(6));
+        VirtualNode node = network.node(0);
+        VirtualDisk snapshot = new VirtualDisk(network.genesis());
+        snapshot.restore(node.disk());
+        Write staleRecord = new Write.SaveRecord(node.disk().record().orElseThrow().toBytes());
+        network.run(Duration.ofSeconds(10));
+        node.crash();
+        long lostAt = node.height();
+        if (killed) {
+            snapshot.restore(node.disk());
+        }
+        simulation.loseDisk(node);
+        node.disk().restore(snapshot);
+        node.disk().write(List.of(staleRecord));
+
+        network.start(node);
+
+        simulation.within(
+                network,
+                APPROVING,
+                () -> payments(node).approves(),
+                node + " approves payments again");
+        assertThat(node.height()).isGreaterThan(lostAt + 18);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCrashNeverMakesAMasternodeAbstain(CrashPoint moment) {
+        network.startAll();
+        VirtualNode node = network.node(0);
+        for (int writes = 0; writes < 5; writes++) {
+            node.crashAt(writes, moment);
+            simulation.within(network, APPROVING, () -> !node.isUp(), node + " crashes");
+            network.run(Duration.ofSeconds(6));
+
+            network.start(node);
+
+            simulation.within(
+                    network,
+                    Duration.ofSeconds(4),
+                    () -> payments(node).approves(),
+                    node + " approves payments at once");
+        }
+    }
+
+    private static Payments payments(VirtualNode node) {
+        return node.status().payments();
+    }
+}

@@ -1,0 +1,144 @@
+package io.timecoin.simulator.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.node.shutdown.ShutdownReason;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.scenario.ShutdownScenarios;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The limits of stopping, syncing and protocol upgrades at the default interval of ten minutes. */
+class SlowBlocksTest {
+    private static final Duration INTERVAL = Duration.ofMinutes(10);
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    private final Simulation simulation = new Simulation(1, List.of());
+    private final VirtualNetwork network = simulation.network(4, INTERVAL, List.of());
+    private final List<ShutdownReason> stops = new ArrayList<>();
+
+    @Test
+    void allMasternodesRestartBetweenTwoBlocks() {
+        ShutdownScenarios.allAtOnce(simulation, network);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT3M50S, PT8M50S", "PT4M10S, PT10M"})
+    void withOneDownAnotherStopsAfterFiveMinutesUnlessABlockIsDueWithinAMinute(
+            Duration toldAt, Duration stopsAt) {
+        runUntil(2, toldAt);
+        network.node(3).crash();
+
+        network.node(0).requestShutdown(stops::add);
+        runUntil(2, stopsAt.minusSeconds(1));
+        assertThat(stops).isEmpty();
+        network.run(Duration.ofSeconds(5));
+
+        assertThat(stops).containsExactly(ShutdownReason.SPARED);
+        assertThat(network.height()).isEqualTo(network.due());
+    }
+
+    @Test
+    void aMasternodeWithoutAQuorumStopsAfterHalfAMinute() {
+        runUntil(2, SOON);
+        network.node(2).crash();
+        network.node(3).crash();
+
+        network.node(0).requestShutdown(stops::add);
+        network.run(Duration.ofMillis(29_900));
+        assertThat(stops).isEmpty();
+        network.run(Duration.ofSeconds(2));
+
+        assertThat(stops).containsExactly(ShutdownReason.NOT_NEEDED);
+    }
+
+    @Test
+    void shortlyBeforeABlockARestartedMasternodeCountsOnlyOnceItHasSignedIt() {
+        runUntil(3, SOON.negated());
+        network.node(3).crash();
+        network.start(network.node(3));
+        network.node(0).requestShutdown(stops::add);
+
+        runUntil(3, Duration.ofSeconds(-1));
+        assertThat(isReady(network.node(3))).isTrue();
+        assertThat(stops).isEmpty();
+
+        network.run(Duration.ofSeconds(5));
+        assertThat(stops).containsExactly(ShutdownReason.SPARED);
+    }
+
+    @Test
+    void aMasternodeThatMissedABlockFetchesItWithoutWaitingForTheNext() {
+        runUntil(1, SOON);
+        network.partition(Set.of(network.node(0)));
+        runUntil(2, SOON);
+
+        network.heal();
+
+        simulation.within(
+                network,
+                SOON,
+                () -> network.reached(2) && isReady(network.node(0)),
+                "it has the block");
+    }
+
+    @Test
+    void aSlotThatHadNoQuorumIsDecidedAsSoonAsItIsBack() {
+        runUntil(1, SOON);
+        network.node(2).crash();
+        network.node(3).crash();
+        runUntil(2, Duration.ofMinutes(2));
+
+        network.start(network.node(2));
+
+        simulation.within(network, SOON, () -> network.reached(2), "the block is decided");
+        assertThat(network.node(0).status().chain().missedSlots()).isZero();
+    }
+
+    @Test
+    void aMasternodeThatLostItsDiskAbstainsFromTwoBlocks() {
+        runUntil(2, SOON);
+        VirtualNode reset = network.node(3);
+        reset.crash();
+        simulation.loseDisk(reset);
+        network.start(reset);
+
+        runUntil(4, Duration.ofSeconds(-1));
+        assertThat(isReady(reset)).isFalse();
+        network.run(SOON);
+
+        assertThat(isReady(reset)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT8M, true", "PT11M, false"})
+    void theNextRuleSetBeginsWithTheFirstBlockAfterAllHaveAgreed(
+            Duration agreeAfter, boolean begun) {
+        network.nodes()
+                .forEach(node -> node.config().configure(RuleSettings.agreeingAfter(agreeAfter)));
+
+        runUntil(2, SOON);
+
+        assertThat(network.node(0).status().rules().inForce()).isEqualTo(begun ? 2 : 1);
+    }
+
+    /** Until so long after the slot of this height; at first it starts the network. */
+    private void runUntil(long height, Duration afterSlot) {
+        if (network.up().isEmpty()) {
+            network.startAll();
+        }
+        network.run(
+                Duration.between(
+                        network.now(), network.genesis().slotTime(height).plus(afterSlot)));
+    }
+
+    private static boolean isReady(VirtualNode node) {
+        return node.status().readiness().ready();
+    }
+}

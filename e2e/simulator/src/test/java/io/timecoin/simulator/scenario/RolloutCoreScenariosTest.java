@@ -1,0 +1,237 @@
+package io.timecoin.simulator.scenario;
+
+import static io.timecoin.simulator.scenario.RolloutCoreScenarios.CURRENT;
+import static io.timecoin.simulator.scenario.RolloutCoreScenarios.NEXT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.node.chain.RuleSet;
+import io.timecoin.node.rules.RuleSettings;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
+import io.timecoin.simulator.actor.Spender;
+import io.timecoin.simulator.actor.VirtualImage;
+import io.timecoin.simulator.actor.VirtualOperator;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.VirtualNetwork;
+import io.timecoin.simulator.network.VirtualNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The rollout core against simulated nodes. All durations are virtual. */
+class RolloutCoreScenariosTest {
+
+    private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
+    private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
+
+    private static final VirtualImage EARLY_1_0 =
+            VirtualImage.firstRelease(VirtualImage.Build.EARLY_1_0);
+    private static final VirtualImage LATE_1_0 =
+            VirtualImage.firstRelease(VirtualImage.Build.LATE_1_0);
+
+    private final Simulation simulation = new Simulation(1, List.of());
+
+    /** A network and its operator. */
+    private final class Cluster {
+        final VirtualNetwork network;
+        final VirtualOperator operator;
+
+        Cluster(int size, Duration interval) {
+            network = simulation.network(size, interval, Spender.allocations());
+            operator = new VirtualOperator(network);
+        }
+
+        Cluster running(VirtualImage image) {
+            RolloutCoreScenarios.complete(simulation, network, operator, image);
+            return this;
+        }
+
+        Duration upgrade(VirtualImage image) {
+            return RolloutCoreScenarios.upgrade(simulation, network, operator, image);
+        }
+
+        RolloutStatus attempt(VirtualImage image) {
+            operator.apply(image);
+            return RolloutCoreScenarios.end(simulation, network, operator);
+        }
+
+        /** Runs until the chain follows rules that the first release does not know. */
+        void activateRules() {
+            simulation.within(
+                    network,
+                    Duration.ofMinutes(5),
+                    () -> network.lowest().disk().rules() != RuleSet.FIRST,
+                    "the next rules begin");
+            network.run(Duration.ofSeconds(4));
+        }
+    }
+
+    @ParameterizedTest(name = "{0} masternodes, blocks every {1}")
+    @CsvSource({"16, PT2S", "4, PT1M"})
+    void aHealthyImageCompletesWithTheDefaultDeadlinesAndMissesNoSlot(int size, Duration interval) {
+        new Cluster(size, interval).running(CURRENT).upgrade(NEXT);
+    }
+
+    @Test
+    @Tag("slow")
+    void tenMasternodesWithACanaryRunTheNewImageWithinFiveMinutesBetweenTenMinuteBlocks() {
+        Cluster mainnet = new Cluster(10, TEN_MINUTES);
+        mainnet.operator.configure(rollout -> rollout.put("canary", 1));
+        mainnet.running(CURRENT);
+        // The worst moment: a block is due in the middle, and a wave waits for it.
+        mainnet.network.run(Duration.ofMinutes(9));
+        long height = mainnet.network.height();
+
+        assertThat(mainnet.upgrade(NEXT)).isLessThan(Duration.ofMinutes(5));
+        assertThat(mainnet.network.height()).isEqualTo(height + 3);
+    }
+
+    @Test
+    void peersOfTheFirstReleaseSeeTheProbeSoNoWaveWaitsForABlock() {
+        Cluster cluster = new Cluster(4, TEN_MINUTES).running(LATE_1_0);
+
+        assertThat(cluster.upgrade(NEXT)).isLessThan(Duration.ofMinutes(5));
+    }
+
+    @Test
+    void peersThatReportOnlyVotesMakeAWaveWaitForABlockBeyondItsDeadline() {
+        Cluster cluster = new Cluster(4, Duration.ofMinutes(3));
+        cluster.operator.configure(rollout -> rollout.put("progressDeadline", "90s"));
+
+        assertThat(cluster.running(EARLY_1_0).upgrade(NEXT)).isGreaterThan(Duration.ofMinutes(3));
+    }
+
+    @Test
+    void wavesThatMustWaitForBlocksHaveTheTimeForThem() {
+        Cluster cluster = new Cluster(4, Duration.ofMinutes(2));
+        cluster.operator.configure(rollout ->
+                rollout.put("progressDeadline", "1m")
+                        .withObject("/gates/blocks")
+                        .put("when", "EveryWave"));
+
+        cluster.running(CURRENT).upgrade(NEXT);
+    }
+
+    @Test
+    void aFirstStartWaitsForAGenesisBeyondEveryDeadline() {
+        VirtualNetwork network = simulation.network(4, TWO_SECONDS, List.of());
+        network.time().setBack(Duration.ofMinutes(12));
+
+        RolloutCoreScenarios.complete(simulation, network, new VirtualOperator(network), CURRENT);
+    }
+
+    @Test
+    void theFinalGateCountsABlockThatCameDuringTheLastWave() {
+        Cluster cluster = new Cluster(4, Duration.ofMinutes(2)).running(CURRENT);
+        cluster.operator.configure(
+                rollout -> rollout.withObject("/gates/handshakes").put("stableFor", "150s"));
+
+        cluster.upgrade(NEXT);
+
+        Instant lastStart =
+                cluster.network.nodes().stream()
+                        .map(node -> node.status().startedAt())
+                        .max(Instant::compareTo)
+                        .orElseThrow();
+        assertThat(cluster.network.genesis().slotTime(cluster.network.height() - 2))
+                .isBefore(lastStart);
+    }
+
+    @Test
+    void theResultReportsEverySlotThatWasMissed() {
+        Cluster cluster = new Cluster(4, TWO_SECONDS).running(CURRENT);
+        VirtualNetwork network = cluster.network;
+        cluster.operator.apply(NEXT);
+        network.run(Duration.ofSeconds(12));
+        network.partition(Set.of(network.node(0), network.node(1)));
+        network.run(Duration.ofSeconds(9));
+        long overdue = network.due() - 1 - network.height();
+        network.heal();
+
+        RolloutStatus ended = cluster.attempt(NEXT);
+
+        assertThat(overdue).isPositive();
+        assertThat(ended.step()).isEqualTo(RolloutStep.COMPLETE);
+        assertThat(ended.missedSlots()).isGreaterThanOrEqualTo(overdue);
+        assertThat(cluster.operator.events())
+                .filteredOn(event -> event.reason() == EventReason.WAVE_PASSED)
+                .extracting(RolloutEvent::message)
+                .last()
+                .asString()
+                .endsWith(ended.missedSlots() + " slots missed since the rollout began");
+    }
+
+    @Test
+    @Tag("slow")
+    void anImageThatApprovesNoPaymentsIsRolledBackBetweenTenMinuteBlocks() {
+        RolloutCoreScenarios.imageWithoutApprovals(simulation, TEN_MINUTES);
+    }
+
+    /** The deadline falls between the two blocks that the blocks gate waits for. */
+    @Test
+    void anImageThatApprovesNoPaymentsIsNotBlamedForBlocksThatStillHaveTime() {
+        RolloutCoreScenarios.imageWithoutApprovals(simulation, Duration.ofMinutes(1));
+    }
+
+    @Test
+    void anImageWithoutTheProbePassesIdleAndUnderTraffic() {
+        Cluster cluster = new Cluster(4, TWO_SECONDS).running(LATE_1_0);
+        cluster.upgrade(NEXT);
+        cluster.network.after(
+                Duration.ofSeconds(30),
+                new Spender(cluster.network, simulation.random(), false)::start);
+
+        cluster.upgrade(LATE_1_0);
+    }
+
+    @Test
+    void anImageThatHasRunHereAndLacksTheRulesInForceIsRefusedBeforeAnyRestart() {
+        Cluster cluster = agreeingAtOnce().running(EARLY_1_0).running(NEXT);
+        cluster.activateRules();
+        List<Integer> lives =
+                cluster.network.nodes().stream().map(VirtualNode::incarnation).toList();
+
+        RolloutStatus ended = cluster.attempt(EARLY_1_0);
+
+        assertThat(ended.step()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(ended.failure())
+                .startsWith("time-node:1.0.0 knows rule sets up to 1 and would halt");
+        assertThat(cluster.network.nodes()).extracting(VirtualNode::incarnation).isEqualTo(lives);
+    }
+
+    @Test
+    void anUnknownImageThatLacksTheRulesInForceFailsWithItsFirstAnswer() {
+        Cluster cluster = agreeingAtOnce().running(NEXT);
+        cluster.activateRules();
+
+        RolloutStatus ended = cluster.attempt(EARLY_1_0);
+
+        assertThat(ended.step()).isEqualTo(RolloutStep.ROLLED_BACK);
+        assertThat(ended.failure()).contains("has halted: time-node:1.0.0 knows rule sets up to 1");
+        assertThat(ended.completedAt()).isBefore(ended.startedAt().plus(Duration.ofMinutes(2)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"QUORUM_CRASHES", "VOTES_ARE_LOST", "APPROVALS_ARE_LOST"})
+    @Tag("slow")
+    void aConditionSaysWhatHasStoppedBetweenTenMinuteBlocks(HaltScenario halt) {
+        halt.isReported(simulation, TEN_MINUTES);
+    }
+
+    private Cluster agreeingAtOnce() {
+        Cluster cluster = new Cluster(4, TWO_SECONDS);
+        cluster.network
+                .nodes()
+                .forEach(
+                        node -> node.config().configure(RuleSettings.agreeingAfter(Duration.ZERO)));
+        return cluster;
+    }
+}

@@ -1,0 +1,169 @@
+package io.timecoin.simulator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.simulator.Simulate;
+import io.timecoin.simulator.check.EffectDigest;
+import io.timecoin.simulator.check.Simulation;
+import io.timecoin.simulator.network.Violation;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs every scenario with one seed. Further seeds, such as those that once failed, are tagged slow. The system property
+ * simulation.seeds raises the number of seeds.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+class ScenarioTest {
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 1);
+
+    static Stream<Scenario> small() {
+        return Stream.of(Scenario.values()).filter(scenario -> !scenario.isLarge());
+    }
+
+    /** The large scenarios that have no test of their own. */
+    static Stream<Scenario> large() {
+        return Stream.of(Scenario.values())
+                .filter(Scenario::isLarge)
+                .filter(scenario -> scenario != Scenario.HUNDRED_MASTERNODES)
+                .filter(scenario -> scenario != Scenario.ROLLOUT_OF_HUNDRED);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("small")
+    void holds(Scenario scenario) {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            run(scenario, seed);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void holdsWithAHundredMasternodes() {
+        run(Scenario.HUNDRED_MASTERNODES, 1);
+    }
+
+    @Test
+    @Tag("nightly")
+    void holdsWhileAHundredMasternodesAreUpgraded() {
+        run(Scenario.ROLLOUT_OF_HUNDRED, 1);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("large")
+    @Tag("nightly")
+    void holdsAtFullSize(Scenario scenario) {
+        run(scenario, 1);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @EnumSource(
+            value = Scenario.class,
+            names = {
+                "RANDOM_FAULTS",
+                "RANDOM_FAULTS_AND_LIES",
+                "ASYNCHRONOUS",
+                "LOST_DISK",
+                "GENERATED"
+            })
+    @Tag("slow")
+    void holdsWithManySeeds(Scenario scenario) {
+        for (long seed = 1_000; seed < 1_000 + 8L * SEEDS; seed++) {
+            run(scenario, seed);
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @EnumSource(
+            value = Scenario.class,
+            names = {"EVERY_SLOT", "RANDOM_FAULTS", "RANDOM_FAULTS_AND_LIES", "ASYNCHRONOUS"})
+    void isTheSameWithTheSameSeed(Scenario scenario) {
+        EffectDigest first = new EffectDigest();
+        EffectDigest second = new EffectDigest();
+        EffectDigest other = new EffectDigest();
+
+        scenario.run(new Simulation(7, List.of(first)));
+        scenario.run(new Simulation(7, List.of(second)));
+        scenario.run(new Simulation(8, List.of(other)));
+
+        assertThat(second.value()).isEqualTo(first.value());
+        assertThat(other.value()).isNotEqualTo(first.value());
+    }
+
+    /** Who alone had the certificate was away for several sets, or had forgotten the transaction. */
+    @ParameterizedTest
+    @ValueSource(longs = {38, 50, 910_041, 920_001, 940_158})
+    @Tag("slow")
+    void whatASetLongOverHasCertifiedGetsIntoABlock(long seed) {
+        run(Scenario.MASTERNODES_COME_AND_GO, seed);
+    }
+
+    /** Masternodes that had restarted waited for their own reports, and for one that had left before it signed anything. */
+    @ParameterizedTest
+    @ValueSource(longs = 940_120)
+    @Tag("slow")
+    void aNewSetApprovesAlthoughMasternodesRestartDuringTheHandover(long seed) {
+        run(Scenario.MASTERNODES_COME_AND_GO, seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_200_019, 1_200_180, 1_200_231})
+    @Tag("slow")
+    void anEarlierReleaseThatFetchesBlocksOrIsCutOffDoesNotCountAsStaying(long seed) {
+        run(Scenario.STOPS_AND_FAULTS, seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 1_300_644)
+    @Tag("slow")
+    void whoHasNotHeardHowFarTheChainGoesDoesNotSayThatItStays(long seed) {
+        run(Scenario.STOPS_AND_FAULTS, seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {98, 103})
+    @Tag("slow")
+    void anIsolatedVoterIsBackAfterTheLongestDialBackoff(long seed) {
+        run(Scenario.ISOLATED_BESIDE_A_LIAR, seed);
+    }
+
+    /** Two restarted leaders had the newest block, and were not in their round yet. */
+    @ParameterizedTest
+    @ValueSource(longs = 115)
+    @Tag("slow")
+    void aLaterRoundDoesNotWaitForALeaderThatHasJustConnected(long seed) {
+        run(Scenario.WIDEST_WAVES, seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 16)
+    @Tag("slow")
+    void aStandbyThatMissedTheBlockThatSeatsItFetchesThatBlock(long seed) {
+        run(Scenario.NEWCOMER_HANDS_LOCKS_ON, seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {24, 30, 37})
+    @Tag("slow")
+    void aVoterIsUnseatedThoughItsLastVoteCameAfterTheBlock(long seed) {
+        run(Scenario.SEVEN_SHRINK_TO_FOUR, seed);
+    }
+
+    private static void run(Scenario scenario, long seed) {
+        Simulation simulation = new Simulation(seed, List.of());
+        try {
+            scenario.run(simulation);
+        } catch (Violation | RuntimeException found) {
+            throw new AssertionError(Simulate.describeFailure(scenario, seed, found), found);
+        }
+        assertThat(simulation.commits()).as(scenario.commandName()).isPositive();
+    }
+}

@@ -1,0 +1,102 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.timecoin</groupId>
+    <artifactId>time-parent</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>time-e2e</artifactId>
+  <name>TIME Coin: end-to-end tests</name>
+  <description>Networks of real processes, brought up, upgraded and broken.</description>
+
+  <properties>
+    <library.skip>true</library.skip>
+    <!-- The quick run has one integration test. -->
+    <skipITs>false</skipITs>
+    <integration-tests>**/TourIT.java</integration-tests>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>timenet</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-release</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Reads the commands of the manual. -->
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-protocol</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- Not on the class path: it is built before, for its image. -->
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-operator</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
+      <artifactId>time-testcontainers</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Drives a browser that the machine has; it would like to fetch one of its own, which the tests forbid. -->
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${playwright.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The tests run what a person runs: the packaged command line and the packaged node of this checkout. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <includes>
+            <include>${integration-tests}</include>
+          </includes>
+          <systemPropertyVariables>
+            <timenet.home>${maven.multiModuleProjectDirectory}</timenet.home>
+          </systemPropertyVariables>
+          <!-- Its helper to clean up would have to be pulled; tests remove what they made. -->
+          <environmentVariables>
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>all</id>
+      <properties>
+        <integration-tests>**/*IT.java</integration-tests>
+      </properties>
+    </profile>
+  </profiles>
+</project>

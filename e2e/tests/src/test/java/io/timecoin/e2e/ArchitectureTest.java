@@ -1,0 +1,181 @@
+package io.timecoin.e2e;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.node.certificate.commit.Verified;
+import io.timecoin.node.consensus.HeightConsensus;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Holds the layers that docs/architecture.md describes, over the main classes of all modules. */
+class ArchitectureTest {
+    private static final String CRDS = "crds";
+    private static final String PROTOCOL = "node-image/protocol";
+    private static final String CORE = "node-image/core";
+    private static final String API = "node-image/api";
+    private static final String NODE = "node-image/node";
+    private static final String WALLET = "node-image/wallet";
+    private static final String ROLLOUT = "operator/rollout";
+    private static final String PLATFORM = "operator/platform";
+    private static final String CONSOLE = "operator/console";
+    private static final String CLI_SUPPORT = "node-image/cli-support";
+    private static final String TIME_CLI = "node-image/time-cli";
+    private static final String TIMENET = "operator/timenet";
+    private static final String SIMULATOR = "e2e/simulator";
+    private static final String BENCH = "e2e/bench";
+
+    private static final Map<String, Set<String>> MAY_USE =
+            Map.ofEntries(
+                    entry(CRDS, Set.of()),
+                    entry(PROTOCOL, Set.of()),
+                    entry("operator/testcontainers", Set.of()),
+                    entry(CORE, Set.of(PROTOCOL)),
+                    entry(API, Set.of(PROTOCOL)),
+                    entry(NODE, Set.of(PROTOCOL, CORE, API)),
+                    entry(WALLET, Set.of(PROTOCOL, API)),
+                    entry(ROLLOUT, Set.of(CRDS, PROTOCOL)),
+                    entry(PLATFORM, Set.of(CRDS, PROTOCOL, API, WALLET, ROLLOUT)),
+                    entry(CONSOLE, Set.of(CRDS, PROTOCOL, API, ROLLOUT, PLATFORM)),
+                    entry(
+                            "operator/controller",
+                            Set.of(CRDS, PROTOCOL, API, WALLET, ROLLOUT, PLATFORM, CONSOLE)),
+                    entry(CLI_SUPPORT, Set.of(PROTOCOL, API, WALLET)),
+                    entry(TIME_CLI, Set.of(PROTOCOL, API, WALLET, CLI_SUPPORT)),
+                    entry(
+                            TIMENET,
+                            Set.of(
+                                    CRDS,
+                                    PROTOCOL,
+                                    API,
+                                    WALLET,
+                                    CLI_SUPPORT,
+                                    ROLLOUT,
+                                    PLATFORM,
+                                    CONSOLE)),
+                    entry(SIMULATOR, Set.of(CRDS, PROTOCOL, CORE, API, ROLLOUT)),
+                    entry(
+                            BENCH,
+                            Set.of(
+                                    CRDS,
+                                    PROTOCOL,
+                                    CORE,
+                                    API,
+                                    NODE,
+                                    WALLET,
+                                    CLI_SUPPORT,
+                                    ROLLOUT,
+                                    PLATFORM,
+                                    TIMENET,
+                                    SIMULATOR)),
+                    entry(
+                            "operator/release",
+                            Set.of(CRDS, NODE, CLI_SUPPORT, TIME_CLI, TIMENET, BENCH)));
+
+    private static final JavaClasses CLASSES =
+            new ClassFileImporter()
+                    .importPaths(
+                            MAY_USE.keySet().stream()
+                                    .map(module -> Path.of("../..", module, "target", "classes"))
+                                    .toList());
+
+    private final Map<String, Set<String>> modulesByPackage =
+            CLASSES.stream()
+                    .collect(
+                            Collectors.groupingBy(
+                                    JavaClass::getPackageName,
+                                    Collectors.mapping(
+                                            ArchitectureTest::module, Collectors.toSet())));
+
+    @Test
+    void everyModuleIsBuiltAndNoPackageSpansTwo() {
+        assertThat(modulesByPackage.values().stream().flatMap(Set::stream))
+                .containsAll(MAY_USE.keySet());
+        assertThat(modulesByPackage)
+                .allSatisfy((name, modules) -> assertThat(modules).as(name).hasSize(1));
+    }
+
+    @Test
+    void modulesUseOnlyTheLayersBelowThem() {
+        List<String> forbidden =
+                CLASSES.stream()
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> !mayUse(use.getOriginClass(), use.getTargetClass()))
+                        .map(use -> use.getDescription())
+                        .toList();
+
+        assertThat(forbidden).isEmpty();
+    }
+
+    /** The exceptions are packages whose names are released. */
+    @Test
+    void packagesAreFreeOfCycles() {
+        slices().matching("io.timecoin.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(
+                        JavaClass.Predicates.resideInAPackage("io.timecoin.crds.."),
+                        JavaClass.Predicates.resideInAPackage("io.timecoin.crds.."))
+                .ignoreDependency(
+                        JavaClass.Predicates.resideInAPackage("io.timecoin.node.chain"),
+                        JavaClass.Predicates.resideInAPackage("io.timecoin.node.masternode"))
+                .check(CLASSES);
+    }
+
+    @Test
+    void theWalletAndTheNodeShipNoKubernetesOrImageLibraries() {
+        for (String program : List.of(TIME_CLI, NODE)) {
+            assertThat(StateFiles.names(Path.of("../..", program, "target", "lib")))
+                    .as(program)
+                    .isNotEmpty()
+                    .noneMatch(jar -> jar.matches("(kubernetes|jib|cel|time-crds|timenet)-.*"));
+        }
+    }
+
+    @Test
+    void onlyTheSimulatorUseSimulatedSignaturesAndStorage() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("io.timecoin.simulator..", "io.timecoin.node.simulated")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.timecoin.node.simulated")
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyConsensusSkipsVerification() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(HeightConsensus.class.getPackageName())
+                .should()
+                .callMethod(Verified.class, "trusted", Object.class)
+                .check(CLASSES);
+    }
+
+    private boolean mayUse(JavaClass origin, JavaClass target) {
+        String module = module(origin);
+        return modulesByPackage.getOrDefault(target.getPackageName(), Set.of()).stream()
+                .allMatch(used ->
+                        used.equals(module)
+                                || MAY_USE.getOrDefault(module, Set.of()).contains(used));
+    }
+
+    private static String module(JavaClass type) {
+        String file = type.getSource().orElseThrow().getUri().getPath();
+        return MAY_USE.keySet().stream()
+                .filter(module -> file.contains("/" + module + "/target/classes/"))
+                .findFirst()
+                .orElseThrow();
+    }
+}

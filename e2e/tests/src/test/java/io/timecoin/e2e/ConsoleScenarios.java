@@ -1,0 +1,212 @@
+package io.timecoin.e2e;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.timenet.state.NetworkFolder;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * The console of a real network in a real browser. What it shows is held against the status. With {@code -Ddocs.update=true}
+ * the pictures of the manual are taken anew.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class ConsoleScenarios {
+    private final Timenet timenet;
+    private final NetworkFolder network;
+    @AutoClose private final TestBrowser browser = TestBrowser.open();
+
+    /** With the console's key. */
+    private final String keyedAddress;
+
+    ConsoleScenarios(Timenet timenet) {
+        this.timenet = timenet;
+        network = new NetworkFolder(timenet.stateFolder());
+        keyedAddress = timenet.run("console").succeeded().output().strip();
+    }
+
+    @Test
+    void everyPageShowsWhatTheStatusSays() {
+        try (TestBrowser.Window window = browser.newWindow()) {
+            Page page = window.page(address());
+            assertThat(page.locator(".verdict.well")).isVisible();
+            assertShows(page, "#height", () -> chain().height());
+            assertShows(page, "#missed", () -> chain().missedSlots());
+            assertShows(page, "#version", () -> status().version());
+            assertShows(page, "#connections", () -> connections().summary());
+            takePictureOnceWell(page, "overview");
+
+            follow(page, "Connections");
+            assertThat(page.locator("td[data-pair]")).hasCount(connections().expected());
+            assertShows(page, "#established", () -> connections().established());
+            takePictureOnceWell(page, "connections");
+
+            NodeStatus.RecentBlock newest =
+                    new Node(timenet.rpc(0)).status().orElseThrow().chain().recent().getFirst();
+            page.getByRole(AriaRole.SEARCHBOX).fill(newest.hash());
+            page.keyboard().press("Enter");
+            assertThat(page.locator("h1")).hasText("Block " + newest.height());
+            assertThat(page.locator("#hash")).hasText(newest.hash());
+            assertThat(page.locator("#signers")).containsText("gold-0");
+
+            follow(page, "Charts");
+            assertThat(page.locator("canvas")).hasCount(7);
+        }
+    }
+
+    @Test
+    void moreTabsThanABrowserHasConnectionsAllShowTheNetwork() {
+        String address = address();
+        try (TestBrowser.Window window = browser.newWindow()) {
+            for (int tab = 1; tab <= 7; tab++) {
+                assertThat(window.page(address).locator("#height")).isVisible();
+            }
+        }
+    }
+
+    @Test
+    void aPaymentIsFoundByWhatTheWalletPrinted() {
+        timenet.shell(
+                        "./time-cli wallet create && ./timenet faucet $(./time-cli wallet addresses) 100")
+                .succeeded();
+        String txid =
+                timenet.shell(
+                                "exec 2>/dev/null; ./time-cli send $(./time-cli wallet new-address) 12.5")
+                        .succeeded()
+                        .output()
+                        .strip();
+        try (TestBrowser.Window window = browser.newWindow()) {
+            Page page = window.page(address());
+
+            page.getByRole(AriaRole.SEARCHBOX).fill(txid);
+            page.keyboard().press("Enter");
+
+            assertThat(page).hasURL(address() + "transactions/" + txid);
+            assertThat(page.locator("main")).containsText("12.5");
+            assertThat(page.locator("#fee")).hasText(Pattern.compile("0\\.\\d+ TIME"));
+            assertThat(page.locator("#senders")).containsText("TIME0");
+            assertThat(page.locator("#fee .amount")).hasCSS("white-space", "nowrap");
+        }
+        assertThat(
+                        timenet.shell(
+                                        "curl -s %s/metrics %s/metrics %s/metrics %s/metrics"
+                                                .formatted(
+                                                        timenet.rpc(0),
+                                                        timenet.rpc(1),
+                                                        timenet.rpc(2),
+                                                        timenet.rpc(3)))
+                                .output())
+                .as("what the chart of finality is drawn from")
+                .containsPattern("time_node_finality_seconds_count [1-9]");
+    }
+
+    @Test
+    void aMasternodeThatIsDownStandsOutAndSaysWhy() {
+        try (TestBrowser.Window window = browser.newWindow()) {
+            Page page = window.page(address());
+            timenet.run("stop", "free-0").succeeded();
+
+            Locator row = page.locator("tr", new Page.LocatorOptions().setHasText("free-0"));
+            assertThat(row).containsText("connection refused");
+            assertThat(page.locator(".verdict")).containsText("free-0");
+            follow(page, "Connections");
+            assertThat(page.locator("#missing")).containsText("free-0 does not answer");
+            assertShows(page, "#established", () -> connections().established());
+
+            timenet.run("start", "free-0").succeeded();
+            assertThat(page.locator("#missing")).hasCount(0);
+        }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void anUpgradeAndAFailedOneAreFollowedToTheirEnd() {
+        try (TestBrowser.Window window = browser.newWindow()) {
+            Page page = window.page(keyedAddress);
+            follow(page, "Rollout");
+            RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
+            assertThat(page.locator(".node.busy").first()).isVisible();
+            page.locator("#pause").click();
+            assertThat(page.locator("#go-on")).isVisible();
+            assertThat(network.desired().orElseThrow().getSpec().rollout().paused()).isTrue();
+            page.locator("#go-on").click();
+            assertThat(page.locator(".node.good").first()).isVisible();
+            assertThat(page.locator(".gates .waits").first()).isVisible();
+            takePicture(page, "rollout");
+
+            timenet.run("up").succeeded();
+            assertThat(page.locator("#image")).hasText("time-node:1.2.1");
+            assertThat(page.locator("#step")).hasText("Complete");
+            assertThat(status().version()).isEqualTo("1.2.1");
+            upgrade.finish();
+
+            timenet.run("image", "build", "time-node:1.2.9", "--env", "TIME_NETWORK=Mainnet")
+                    .succeeded();
+            assertThat(timenet.run("upgrade", "--image", "time-node:1.2.9").exitCode()).isOne();
+
+            RolloutStatus failed = Objects.requireNonNull(status().rollout());
+            assertThat(page.locator("#step")).hasText("RolledBack");
+            assertThat(page.locator(".node.failed"))
+                    .containsText(Objects.requireNonNull(failed.failure()));
+            assertThat(page.locator("#history tbody tr").first()).containsText("RolledBack");
+        }
+    }
+
+    private String address() {
+        return keyedAddress.replaceAll("#.*", "");
+    }
+
+    private static void follow(Page page, String link) {
+        page.locator("header nav a", new Page.LocatorOptions().setHasText(link)).click();
+    }
+
+    /** The status goes on while the page is read, so both are read until they are the same. */
+    private static void assertShows(Page page, String place, Supplier<?> value) {
+        Eventually.await(
+                place + " as the status has it",
+                () -> page.locator(place).innerText().equals(String.valueOf(value.get())));
+    }
+
+    private static void takePictureOnceWell(Page page, String name) {
+        assertThat(page.locator(".verdict.well")).isVisible();
+        takePicture(page, name);
+    }
+
+    private static void takePicture(Page page, String name) {
+        if (Boolean.getBoolean("docs.update")) {
+            page.screenshot(
+                    new Page.ScreenshotOptions()
+                            .setPath(Path.of("../../docs/images", name + ".png")));
+        }
+    }
+
+    private TimeNetworkStatus status() {
+        return network.status();
+    }
+
+    private ChainStatus chain() {
+        return Objects.requireNonNull(status().chain());
+    }
+
+    private ConnectionCounts connections() {
+        return Objects.requireNonNull(status().connections());
+    }
+}

@@ -1,0 +1,234 @@
+package io.timecoin.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.timecoin.node.status.NodeStatus;
+import io.timecoin.timenet.state.NetworkFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What befell networks in the field, once with processes, sockets and disks of this machine; the simulation has each of it
+ * in many ways. One network of four goes through all of it.
+ */
+abstract class FaultScenarios {
+    private static final List<String> NAMES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
+
+    /** Room for a chain of some hundred blocks, and little more. */
+    private static final String DISK_SIZE = "48m";
+
+    private final Timenet timenet;
+    private final List<Node> nodes;
+    private final List<NodeProcess> processes;
+
+    FaultScenarios(Timenet timenet) {
+        this.timenet = timenet;
+        NetworkFolder network = new NetworkFolder(timenet.stateFolder());
+        processes = NAMES.stream().map(network::node).map(NodeProcess::new).toList();
+        List<Node> bySlot = timenet.nodes(NAMES.size());
+        nodes = NAMES.stream().map(name -> named(bySlot, name)).toList();
+    }
+
+    private static Node named(List<Node> nodes, String name) {
+        return nodes.stream()
+                .filter(node -> text(node, NodeStatus::name).equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @AfterEach
+    void allGoOnWithOneHash() {
+        awaitBlocks(nodes, 2);
+        Eventually.await("one hash at one height", () -> Node.agree(nodes));
+    }
+
+    @Test
+    void oneNodeBehind() {
+        timenet.run("stop", "gold-0").succeeded();
+        awaitBlocks(nodes.subList(1, 4), 20);
+
+        timenet.run("start", "gold-0").succeeded();
+
+        awaitCaughtUp(nodes.getFirst());
+    }
+
+    @Test
+    void aMinorityCutOffAndBack() {
+        NodeProcess silver = processes.get(1);
+        silver.freeze();
+        try {
+            awaitBlocks(List.of(nodes.get(0), nodes.get(2), nodes.get(3)), 10);
+        } finally {
+            silver.thaw();
+        }
+
+        awaitCaughtUp(nodes.get(1));
+    }
+
+    @Test
+    void halfCutOffDecidesNothingAndGoesOn() {
+        List<NodeProcess> half = processes.subList(2, 4);
+        half.forEach(NodeProcess::freeze);
+        long stopped = nodes.getFirst().height();
+        try {
+            long seconds = uptimeSeconds(nodes.getFirst());
+            Eventually.await(
+                    "the slots of three blocks",
+                    () -> uptimeSeconds(nodes.getFirst()) > seconds + 6);
+            assertThat(nodes.getFirst().height()).isLessThanOrEqualTo(stopped + 1);
+        } finally {
+            half.forEach(NodeProcess::thaw);
+        }
+    }
+
+    @Test
+    void theMajorityKilledAtOnce() {
+        processes.subList(0, 3).forEach(NodeProcess::kill);
+
+        awaitBlocks(nodes, 3);
+    }
+
+    @Test
+    void allKilledAtOnce() {
+        processes.forEach(NodeProcess::kill);
+
+        awaitBlocks(nodes, 3);
+    }
+
+    @Test
+    void theLeaderKilled() {
+        for (int i = 0; i < 3; i++) {
+            String leader = text(nodes.getFirst(), status -> status.consensus().leader());
+            int index =
+                    IntStream.range(0, NAMES.size())
+                            .filter(at -> text(nodes.get(at), NodeStatus::nodeId).equals(leader))
+                            .findFirst()
+                            .orElseThrow();
+            List<Node> others = new ArrayList<>(nodes);
+            Node killed = others.remove(index);
+
+            processes.get(index).kill();
+
+            awaitBlocks(others, 2);
+            awaitCaughtUp(killed);
+        }
+    }
+
+    @Test
+    void aLostDiskUnderTheSameKey() {
+        timenet.run("stop", "bronze-0").succeeded();
+        processes.get(2).loseDisk();
+        awaitBlocks(List.of(nodes.get(0), nodes.get(1), nodes.get(3)), 2);
+
+        timenet.run("start", "bronze-0").succeeded();
+
+        awaitCaughtUp(nodes.get(2));
+        long height = nodes.getFirst().height();
+        Eventually.await("it signs again", () -> lastSigned("bronze-0") > height);
+    }
+
+    @Test
+    void twoProcessesWithOneKey() throws IOException {
+        assumeTrue(Files.isDirectory(Path.of("/proc/self")), "needs /proc to copy a process");
+        Path data = Files.createDirectories(timenet.file("twin/data"));
+        Process twin = processes.get(3).startTwin(data);
+        try {
+            awaitBlocks(nodes.subList(0, 3), 10);
+            assertThat(twin.isAlive()).as("the second process runs").isTrue();
+        } finally {
+            twin.destroyForcibly().onExit().join();
+        }
+
+        awaitCaughtUp(nodes.get(3));
+    }
+
+    @Test
+    void aFullDisk() throws IOException {
+        timenet.run("stop", "gold-0").succeeded();
+        NodeProcess gold = processes.getFirst();
+        gold.loseDisk();
+        Path data = Files.createDirectories(gold.folder().data());
+        assumeTrue(
+                mounts("mount", "-t", "tmpfs", "-o", "size=" + DISK_SIZE, "tmpfs", data.toString()),
+                "needs the right to mount a small disk");
+        try {
+            timenet.run("start", "gold-0").succeeded();
+            awaitCaughtUp(nodes.getFirst());
+            Path filler = data.resolve("filler");
+            NodeProcess.exitCode("dd", "if=/dev/zero", "of=" + filler, "bs=1M");
+            // What its log has reserved would last for minutes; a new process needs space at once.
+            gold.kill();
+            Eventually.await(
+                    "the line that says so",
+                    () -> log(gold).contains("no space is left on the disk"));
+            awaitBlocks(nodes.subList(1, 4), 5);
+
+            Files.delete(filler);
+            awaitCaughtUp(nodes.getFirst());
+        } finally {
+            timenet.run("stop", "gold-0");
+            gold.kill();
+            Eventually.await("the end of gold-0", () -> gold.running().isEmpty());
+            NodeProcess.run("umount", data.toString());
+            timenet.run("start", "gold-0").succeeded();
+        }
+    }
+
+    private boolean mounts(String... command) {
+        boolean mounted = NodeProcess.exitCode(command) == 0;
+        if (!mounted) {
+            timenet.run("start", "gold-0").succeeded();
+        }
+        return mounted;
+    }
+
+    private static String log(NodeProcess process) {
+        try {
+            return Files.readString(process.folder().log());
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    private void awaitBlocks(List<Node> some, int count) {
+        long goal = nodes.stream().mapToLong(Node::height).max().orElse(0) + count;
+        Eventually.await(
+                "height " + goal + " at " + some,
+                () -> some.stream().allMatch(node -> node.height() >= goal));
+    }
+
+    private void awaitCaughtUp(Node node) {
+        long goal = nodes.stream().mapToLong(Node::height).max().orElse(0);
+        Eventually.await(
+                node + " at height " + goal + " and synced",
+                () ->
+                        node.height() >= goal
+                                && node.status().filter(NodeStatus::synced).isPresent());
+    }
+
+    /** The height that a masternode has signed last, as another one has seen it. */
+    private long lastSigned(String name) {
+        return nodes.getFirst().status().stream()
+                .flatMap(status -> status.consensus().members().stream())
+                .filter(member -> member.name().equals(name))
+                .mapToLong(NodeStatus.MemberActivity::lastSignedHeight)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static String text(Node node, Function<NodeStatus, String> field) {
+        return node.status().map(field).orElse("");
+    }
+
+    private static long uptimeSeconds(Node node) {
+        return node.status().map(status -> status.uptime().toSeconds()).orElse(-1L);
+    }
+}

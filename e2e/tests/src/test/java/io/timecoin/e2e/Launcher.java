@@ -1,0 +1,99 @@
+package io.timecoin.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.release.Release;
+import io.timecoin.timecli.TimeCli;
+import io.timecoin.timenet.image.AotCache;
+import io.timecoin.timenet.image.Distribution;
+import io.timecoin.timenet.image.NativeCode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Starts the programs of this build as {@code ./timenet} does, which would build the project first. */
+final class Launcher {
+    static final Path HOME = Path.of(System.getProperty("timenet.home", ".")).toAbsolutePath();
+
+    static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    private static final class ClassCache {
+        private static final Path FILE = rehearse();
+    }
+
+    private static final class TimeCliCache {
+        private static final Path FILE = trainTimeCli();
+    }
+
+    private Launcher() {}
+
+    static List<String> command(Class<?> program) {
+        Path cache = program == TimeCli.class ? TimeCliCache.FILE : ClassCache.FILE;
+        return command(program, AotCache.reading(cache), List.of("-Dtimenet.cache=" + cache));
+    }
+
+    private static List<String> command(
+            Class<?> program, List<String> cacheFlags, List<String> properties) {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                JAVA,
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-Xmx256m",
+                                "-XX:-UsePerfData",
+                                "-Xlog:aot=off",
+                                "--enable-native-access=ALL-UNNAMED",
+                                "--sun-misc-unsafe-memory-access=allow"));
+        command.addAll(NativeCode.flags(HOME.resolve(Distribution.NATIVES)));
+        command.addAll(cacheFlags);
+        command.addAll(properties);
+        command.addAll(
+                List.of("-Dtimenet.home=" + HOME, "-cp", classPath(program), program.getName()));
+        return command;
+    }
+
+    private static String classPath(Class<?> program) {
+        String timenet = "operator/timenet/target/lib/*";
+        Stream<String> parts;
+        if (program == TimeCli.class) {
+            parts = Stream.of("node-image/time-cli/target/lib/*");
+        } else if (program == Release.class) {
+            parts =
+                    Stream.of(
+                            timenet,
+                            "e2e/bench/target/time-bench.jar",
+                            "e2e/simulator/target/time-simulator.jar",
+                            "node-image/node/target/time-node.jar",
+                            "node-image/node/target/lib/*",
+                            "operator/release/target/time-release.jar",
+                            "operator/release/target/lib/*");
+        } else {
+            parts = Stream.of(timenet);
+        }
+        return parts.map(part -> HOME + "/" + part).collect(Collectors.joining(":"));
+    }
+
+    private static Path trainTimeCli() {
+        Path cache = Path.of("target", "time-cli.aot").toAbsolutePath();
+        List<String> command = command(TimeCli.class, AotCache.writing(cache), List.of());
+        command.add("--help");
+        Command.run(command);
+        assertThat(cache).isNotEmptyFile();
+        return cache;
+    }
+
+    private static Path rehearse() {
+        Path cache = Path.of("target", "classes.aot").toAbsolutePath();
+        List<String> command =
+                command(
+                        io.timecoin.timenet.Timenet.class,
+                        AotCache.writing(cache),
+                        List.of("-Dtimenet.rehearsal=true"));
+        Command.run(command);
+        assertThat(cache).isNotEmptyFile();
+        return cache;
+    }
+}

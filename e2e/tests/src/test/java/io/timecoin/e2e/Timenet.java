@@ -1,0 +1,304 @@
+package io.timecoin.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.cli.Terminal;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.Directories;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.release.Release;
+import io.timecoin.timecli.TimeCli;
+import io.timecoin.timenet.local.process.SupervisorProcess;
+import io.timecoin.timenet.state.NetworkFolder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The packaged {@code timenet} with folders of its own, so that a test sees nothing of this machine's networks. */
+public final class Timenet {
+    /** One network's ports. */
+    private static final int PORTS = 100;
+
+    /** Below the ports that the system gives to connections: one of those would be in a node's way. */
+    private static final int FIRST_BASE = 20_000;
+
+    private static final int LAST_BASE = 32_700;
+
+    private final Path folder;
+
+    /** Keeps the block of ports from other tests: no node uses the first one. */
+    private final ServerSocket ports = freePorts();
+
+    /** What stands before each command. */
+    private final List<String> prefix;
+
+    public Timenet(Path folder) {
+        this.folder = folder;
+        this.prefix = List.of();
+    }
+
+    /** That of a person on another machine, with the images that all tests share. */
+    Timenet(Path folder, Lan.Port port) {
+        this.folder = folder;
+        this.prefix = List.of("nsenter", "--net=/run/netns/" + port.namespace());
+        useImages(SharedImages.ofNodes());
+    }
+
+    /** One for {@code --on}, with the archives and the kubeconfig of the tests' cluster. */
+    public static Timenet forClusters(Path folder) {
+        Timenet timenet = new Timenet(folder);
+        Directories shared = SharedImages.machine().directories();
+        link(
+                timenet.images().resolveSibling("archives"),
+                shared.images().resolveSibling("archives"));
+        link(timenet.directories().clusters(), shared.clusters());
+        return timenet;
+    }
+
+    /** A page of the manual. */
+    Path page(String name) {
+        return Launcher.HOME.resolve("docs").resolve(name);
+    }
+
+    /** The file of the default network. */
+    public Path testnet() {
+        return Launcher.HOME.resolve("manifests/networks/testnet.yaml");
+    }
+
+    /** The HTTP address of the masternode in a slot, in the order of the file. */
+    String rpc(int slot) {
+        return "http://127.0.0.1:" + (portBase() + 1 + slot);
+    }
+
+    /** The masternodes in the first slots. */
+    List<Node> nodes(int count) {
+        return IntStream.range(0, count).mapToObj(slot -> new Node(rpc(slot))).toList();
+    }
+
+    /** The option that gives a new network this test's ports. */
+    String portOption() {
+        return "--port-base=" + portBase();
+    }
+
+    /** Brings up the default network, with the images that all tests share. */
+    CommandResult up() {
+        useImages(SharedImages.ofNodes());
+        return run("up", testnet().toString(), portOption());
+    }
+
+    /** Joins the chain of another network of this machine with one masternode. */
+    CommandResult join(String joinString, String tier) {
+        useImages(SharedImages.ofNodes());
+        return run(
+                "join",
+                joinString,
+                "--masternodes=1",
+                "--tier=" + tier,
+                "--network=testnet",
+                portOption(),
+                "--file=" + folder.resolve("joined.yaml"));
+    }
+
+    /** Resumes the network in these folders as it is, with the image that it names. */
+    CommandResult resume() {
+        useImages(SharedImages.ofNodes());
+        return run("up");
+    }
+
+    /** Lays down what a release left in these folders: a network, and a wallet that has coins in it. */
+    void restoreReleased(String commit) throws IOException {
+        Path archive =
+                Launcher.HOME.resolve(
+                        "node-image/node/src/test/resources/released/" + commit + ".tar.gz");
+        Command.run("tar", "-xzf", archive.toString(), "-C", folder.toString());
+        Files.writeString(stateFolder().resolve("ports.json"), "{\"base\": " + portBase() + "}");
+    }
+
+    /** Runs a command to its end. */
+    public CommandResult run(String... arguments) {
+        return start(arguments).finish();
+    }
+
+    /** Runs another program to its end, with this test's folders. */
+    CommandResult run(ProcessBuilder program) {
+        return start(program).finish();
+    }
+
+    private void useImages(Path shared) {
+        link(images(), shared);
+    }
+
+    private static void link(Path link, Path folder) {
+        try {
+            if (!Files.exists(link)) {
+                Files.createDirectories(link.getParent());
+                Files.createSymbolicLink(link, Files.createDirectories(folder));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Copies a folder of another image store into this test's own, with the file times that trained caches depend on. */
+    void copyImages(Path store, String part) throws IOException {
+        Path copy = images().resolve(part);
+        Files.createDirectories(copy.getParent());
+        Command.run("cp", "-Rp", store.resolve(part).toString(), copy.toString());
+    }
+
+    /** Makes a release, with the Java that other tests have linked for images. */
+    CommandResult release(String... arguments) {
+        useImages(SharedImages.folder());
+        return start(Release.class, arguments).finish();
+    }
+
+    /** Runs a command of {@code time-cli} to its end. */
+    CommandResult cli(String... arguments) {
+        return start(TimeCli.class, arguments).finish();
+    }
+
+    /** Starts a command and does not wait for it. */
+    public RunningCommand start(String... arguments) {
+        return start(io.timecoin.timenet.Timenet.class, arguments);
+    }
+
+    private RunningCommand start(Class<?> program, String[] arguments) {
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(Launcher.command(program));
+        command.addAll(List.of(arguments));
+        return start(new ProcessBuilder(command));
+    }
+
+    private RunningCommand start(ProcessBuilder builder) {
+        builder.environment().putAll(directories().asEnvironment());
+        return new RunningCommand(builder);
+    }
+
+    private Directories directories() {
+        return new Directories(folder.resolve("state"), folder.resolve("data"));
+    }
+
+    /** Runs a line as a reader of the manual types it in a checkout, which is built. */
+    CommandResult shell(String line) {
+        Path checkout = folder.resolve("checkout");
+        try {
+            if (!Files.exists(checkout)) {
+                Files.createDirectories(checkout);
+                Files.createSymbolicLink(
+                        checkout.resolve("manifests"), Launcher.HOME.resolve("manifests"));
+                launcher(checkout.resolve("timenet"), io.timecoin.timenet.Timenet.class);
+                launcher(checkout.resolve("time-cli"), TimeCli.class);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        ProcessBuilder shell = new ProcessBuilder("bash", "-c", line).directory(checkout.toFile());
+        shell.environment().put("TIME_WALLET_PASSPHRASE", "of a test");
+        return run(shell);
+    }
+
+    /** The real one would build the project first, which is being built. */
+    private void launcher(Path file, Class<?> program) throws IOException {
+        String command = "'" + String.join("' '", Launcher.command(program)) + "'";
+        Files.writeString(file, "#!/bin/sh\nexec " + command + " \"$@\"\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** The whole TimeNetwork as {@code timenet status -o json} prints it. Tests poll this, so it runs in their JVM. */
+    TimeNetwork status() {
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        CliContext context =
+                new CliContext(
+                        directories(),
+                        Path.of(Launcher.JAVA),
+                        Optional.of(Launcher.HOME),
+                        Clock.systemUTC(),
+                        new Terminal(new PrintStream(json, true, UTF_8), System.err, false));
+        io.timecoin.timenet.Timenet.run(context, "status", "-o", "json");
+        return TimeNetworkCodec.parse(json.toString(UTF_8));
+    }
+
+    /** A path for a file of the test. */
+    Path file(String name) {
+        return folder.resolve(name);
+    }
+
+    /** Sends SIGKILL to the supervisor of the network, and waits for its exit. */
+    void killSupervisor() {
+        ProcessHandle supervisor =
+                new SupervisorProcess(new NetworkFolder(stateFolder())).running().orElseThrow();
+        assertThat(supervisor.destroyForcibly()).isTrue();
+        Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
+    }
+
+    /** The folder in which the state of the network stands. */
+    Path stateFolder() {
+        return directories().networks().resolve("testnet");
+    }
+
+    private Path images() {
+        return directories().images();
+    }
+
+    /** Takes the network down. */
+    void down() {
+        if (Files.exists(stateFolder())) {
+            run("down", "--data", "--force").succeeded();
+        }
+        try {
+            if (Files.isSymbolicLink(images())) {
+                Files.delete(images());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private int portBase() {
+        return ports.getLocalPort();
+    }
+
+    private static ServerSocket freePorts() {
+        return IntStream.iterate(FIRST_BASE, base -> base < LAST_BASE, base -> base + PORTS)
+                .boxed()
+                .flatMap(base -> hold(base).stream())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Optional<ServerSocket> hold(int base) {
+        try {
+            ServerSocket first = new ServerSocket(base, 1, InetAddress.getLoopbackAddress());
+            if (IntStream.of(1, 2, 3, 4, 51, 52, 53, 54).allMatch(port -> isFree(base + port))) {
+                return Optional.of(first);
+            }
+            first.close();
+        } catch (IOException inUse) {
+            // The next block may be free.
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return true;
+        } catch (IOException inUse) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.timecoin.e2e.kubernetes;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.e2e.SharedImages;
+import io.timecoin.timenet.kubernetes.Cluster;
+import io.timecoin.timenet.kubernetes.KindCluster;
+import io.timecoin.timenet.kubernetes.SourceCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A whole cluster with the operator installed as its users install it. */
+final class TestCluster implements AutoCloseable {
+    private static final String ZONES_NAME = "time-e2e";
+    static final String OPERATOR_NAMESPACE = "time-system";
+
+    private final Cluster cluster;
+    private final Runnable removal;
+    private final KubernetesClient client;
+
+    private TestCluster(Cluster cluster, Runnable removal) {
+        this.cluster = cluster;
+        this.removal = removal;
+        this.client = new KubernetesClientBuilder().withConfig(cluster.config()).build();
+    }
+
+    /** Creates a cluster, or reuses the one that runs, and installs the operator. */
+    static TestCluster start(ClusterLayout layout) {
+        TestCluster started = create(layout);
+        started.load(Images.FOR_UPGRADES);
+        if (layout == ClusterLayout.ONE_NODE) {
+            started.load(Images.FOR_FAULTS);
+        }
+        // A reused cluster may run another build of the operator under the same tag.
+        started.kubectl(
+                "-n",
+                OPERATOR_NAMESPACE,
+                "delete",
+                "deployment/time-operator",
+                "--ignore-not-found");
+        started.installOperator(started.manifests());
+        return started;
+    }
+
+    private static TestCluster create(ClusterLayout layout) {
+        CliContext context = SharedImages.machine();
+        if (layout.provider().orElseThrow().equals("source")) {
+            SourceCluster source = new SourceCluster(context);
+            return start(source, source.isRunning() ? () -> {} : source::delete);
+        }
+        // timenet --on kind knows only the default name.
+        KindCluster kind =
+                switch (layout) {
+                    case ONE_NODE -> new KindCluster(context, KindCluster.DEFAULT_NAME, false);
+                    case THREE_ZONES -> new KindCluster(context, ZONES_NAME, true);
+                };
+        return start(kind, kind.isRunning() ? () -> {} : kind::delete);
+    }
+
+    private static TestCluster start(Cluster cluster, Runnable removal) {
+        cluster.start();
+        return new TestCluster(cluster, removal);
+    }
+
+    /** The value of {@code timenet --on}. */
+    String option() {
+        return cluster.option();
+    }
+
+    void load(List<Path> archives) {
+        archives.forEach(cluster::load);
+    }
+
+    /** Installs the operator from the {@code manifests} folder of a checkout. */
+    void installOperator(Path manifests) {
+        kubectl("apply", "-k", manifests.resolve("operator").toString());
+        awaitOperator();
+    }
+
+    List<Pod> operatorPods() {
+        return client.pods().inNamespace(OPERATOR_NAMESPACE).list().getItems();
+    }
+
+    /** Waits until the Deployment of the operator is as it is wanted. */
+    void awaitOperator() {
+        kubectl(
+                "-n",
+                OPERATOR_NAMESPACE,
+                "rollout",
+                "status",
+                "deployment/time-operator",
+                "--timeout=5m");
+    }
+
+    Path manifests() {
+        return Path.of(System.getProperty("timenet.home", "../.."), "manifests").toAbsolutePath();
+    }
+
+    KubernetesClient client() {
+        return client;
+    }
+
+    /** Runs kubectl; a failure fails the test with what it said. */
+    String kubectl(String... arguments) {
+        return cluster.kubectl(arguments);
+    }
+
+    /** Runs kubectl, which is to be refused, and returns what it said. */
+    String refused(String... arguments) {
+        try {
+            throw new AssertionError("not refused: " + cluster.kubectl(arguments));
+        } catch (CommandException expected) {
+            return String.valueOf(expected.getMessage());
+        }
+    }
+
+    /** Networks, Pods, events and the operator's log. */
+    String describe() {
+        return Stream.of(
+                        List.of("get", "nodes,tnet,pods,pvc", "-A", "-o", "wide"),
+                        List.of("get", "tnet", "-A", "-o", "yaml"),
+                        List.of("events", "-A"),
+                        List.of(
+                                "-n",
+                                OPERATOR_NAMESPACE,
+                                "logs",
+                                "-l",
+                                "app.kubernetes.io/name=time-operator",
+                                "--prefix",
+                                "--tail=100"))
+                .map(this::shown)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String shown(List<String> arguments) {
+        String title = "--- kubectl " + String.join(" ", arguments) + "\n";
+        try {
+            return title + kubectl(arguments.toArray(String[]::new));
+        } catch (CommandException failed) {
+            return title + failed.getMessage();
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        removal.run();
+    }
+}

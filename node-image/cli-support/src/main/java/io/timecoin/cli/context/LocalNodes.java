@@ -1,0 +1,129 @@
+package io.timecoin.cli.context;
+
+import io.timecoin.api.NodeAccess;
+import io.timecoin.cli.CommandException;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.crypto.Hash;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the RPC URLs and cookies of the nodes that {@code timenet} runs on this machine. */
+public record LocalNodes(CliContext context) {
+    private static final URI DEFAULT_URI = URI.create("http://127.0.0.1:24101");
+
+    /** The cookie file of a node that runs in a container. */
+    private static final Path CONTAINER_COOKIE = Path.of("/var/lib/time/rpc.cookie");
+
+    /** The one field of a node's assignment that its port depends on. */
+    private record PortSlot(int slot) {}
+
+    private record LocalNode(Path folder, int port) {
+        boolean isRunning() {
+            return StateFiles.read(folder.resolve(StateLayout.PROCESS), ProcessRecord.class)
+                    .flatMap(process -> Processes.find(process, folder))
+                    .isPresent();
+        }
+
+        URI uri() {
+            return URI.create("http://127.0.0.1:" + port);
+        }
+    }
+
+    /** Returns the URL of a running node of the named network. */
+    public URI of(String name) {
+        NetworkSelector.checkName(name);
+        String chosen = new NetworkSelector(networks(), "this machine").choose(Optional.of(name));
+        return running(folderOf(chosen)).stream()
+                .findFirst()
+                .orElseThrow(() ->
+                        CommandException.notFound(
+                                "no masternode of " + name + " runs; timenet up brings it up"));
+    }
+
+    /** Returns the URL of a running node of this chain; empty if no local network has that chain. */
+    public Optional<URI> of(Hash chainId) {
+        return networks().stream()
+                .filter(network -> hasChainId(chainId, network))
+                .findFirst()
+                .map(this::of);
+    }
+
+    private boolean hasChainId(Hash chainId, String network) {
+        return StateFiles.readText(folderOf(network).resolve(StateLayout.GENESIS))
+                .filter(genesis -> Genesis.parse(genesis).hash().equals(chainId))
+                .isPresent();
+    }
+
+    /**
+     * Returns the URL of a node of the only running network, or the default URL if none runs.
+     *
+     * @throws CommandException if several networks run
+     */
+    public URI only() {
+        List<String> networks =
+                networks().stream()
+                        .filter(network -> !running(folderOf(network)).isEmpty())
+                        .toList();
+        if (networks.size() > 1) {
+            throw CommandException.badInput(
+                    "several networks run on this machine; choose one: "
+                            + networks.stream()
+                                    .map(network -> "-n " + network)
+                                    .collect(Collectors.joining(", ")));
+        }
+        return networks.isEmpty() ? DEFAULT_URI : running(folderOf(networks.getFirst())).getFirst();
+    }
+
+    /** Returns the URLs of the running nodes of the network in this folder. */
+    public List<URI> running(Path network) {
+        return nodes(network).filter(LocalNode::isRunning).map(LocalNode::uri).toList();
+    }
+
+    /** Returns a local node's URL with its cookie; a node that has left the network has none. */
+    public NodeAccess access(URI uri) {
+        return new NodeAccess(uri, cookie(uri).flatMap(StateFiles::readText).map(String::strip));
+    }
+
+    /** Returns the cookie file of the local node at this URL, or else the container's cookie file, if readable. */
+    public Optional<Path> cookie(URI uri) {
+        return networks().stream()
+                .flatMap(network -> nodes(folderOf(network)))
+                .filter(node -> isLoopback(uri) && node.port() == uri.getPort())
+                .map(node -> node.folder().resolve(StateLayout.COOKIE))
+                .findFirst()
+                .or(() -> Optional.of(CONTAINER_COOKIE).filter(Files::isReadable));
+    }
+
+    private static boolean isLoopback(URI uri) {
+        return List.of("127.0.0.1", "localhost", "[::1]").contains(uri.getHost());
+    }
+
+    private List<String> networks() {
+        return StateFiles.names(context.directories().networks()).stream()
+                .filter(network -> Files.exists(folderOf(network).resolve(StateLayout.MANIFEST)))
+                .toList();
+    }
+
+    private Path folderOf(String network) {
+        return context.directories().networks().resolve(network);
+    }
+
+    private static Stream<LocalNode> nodes(Path network) {
+        return StateFiles.read(network.resolve(StateLayout.PORTS), PortBlock.class).stream()
+                .flatMap(ports -> nodes(network.resolve(StateLayout.NODES), ports));
+    }
+
+    private static Stream<LocalNode> nodes(Path folder, PortBlock ports) {
+        return StateFiles.names(folder).stream()
+                .map(folder::resolve)
+                .flatMap(node ->
+                        StateFiles.read(node.resolve(StateLayout.ASSIGNMENT), PortSlot.class)
+                                .stream()
+                                .map(assigned -> new LocalNode(node, ports.rpc(assigned.slot()))));
+    }
+}

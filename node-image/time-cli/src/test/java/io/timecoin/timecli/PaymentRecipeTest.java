@@ -1,0 +1,91 @@
+package io.timecoin.timecli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The recipe of accepting-payments.md keeps whole lines only, when the disk fills up in the middle of one. */
+class PaymentRecipeTest {
+    private static final Pattern SCRIPT = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
+
+    /** Limits files to 512 bytes; writing more then fails instead of killing the shell. */
+    private static final String FULL_DISK = "trap '' XFSZ; ulimit -f 1; ";
+
+    /** Leaves room for three bytes. */
+    private static final String EARLIER = "0:0 " + "x".repeat(504) + "\n";
+
+    private final Path folder;
+
+    PaymentRecipeTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        Path cli = folder.resolve("time-cli");
+        Files.writeString(
+                cli,
+                """
+                #!/bin/sh
+                case $1 in
+                    send) echo "tx-of-$5" ;;
+                    wallet) [ "$4" = 7:0 ] || echo '7:0 tx:0 address 1250' ;;
+                esac
+                """);
+        Files.setPosixFilePermissions(cli, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void aDepositIsBookedWholeAndOnce() throws Exception {
+        Path deposits = Files.writeString(folder.resolve("deposits"), EARLIER);
+
+        assertThat(run(FULL_DISK + "credit_deposits")).isNotZero();
+        assertThat(deposits).hasContent(EARLIER);
+
+        assertThat(run("credit_deposits && credit_deposits")).isZero();
+        assertThat(deposits).hasContent(EARLIER + "7:0 tx:0 address 1250\n");
+    }
+
+    @Test
+    void reconcilingNamesTheDroppedDepositsOnce() throws Exception {
+        Path deposits =
+                Files.writeString(
+                        folder.resolve("deposits"),
+                        "5:0 tx:0 address 1250\n9:0 gone:0 address 7\n");
+
+        assertThat(run("reconcile_deposits && reconcile_deposits")).isZero();
+
+        assertThat(deposits).hasContent("7:0 tx:0 address 1250\n");
+        assertThat(folder.resolve("dropped")).hasContent("9:0 gone:0 address 7\n");
+    }
+
+    @Test
+    void halfAnIdNeverMarksAnotherWithdrawalAsPaid() throws Exception {
+        Path paid = Files.writeString(folder.resolve("paid"), EARLIER);
+        Files.writeString(folder.resolve("withdrawals"), "w-12 address 5\nw-1 address 7\n");
+
+        assertThat(run(FULL_DISK + "pay_withdrawals")).isNotZero();
+        assertThat(paid).hasContent(EARLIER);
+
+        assertThat(run("pay_withdrawals && pay_withdrawals")).isZero();
+        assertThat(paid).hasContent(EARLIER + "w-12 tx-of-w-12\nw-1 tx-of-w-1\n");
+    }
+
+    private int run(String commands) throws IOException, InterruptedException {
+        String page = Files.readString(Path.of("../..", "docs", "accepting-payments.md"), UTF_8);
+        String recipe =
+                SCRIPT.matcher(page)
+                        .results()
+                        .map(found -> found.group(1))
+                        .collect(Collectors.joining());
+        return new ProcessBuilder("sh", "-c", recipe + commands)
+                .directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+    }
+}

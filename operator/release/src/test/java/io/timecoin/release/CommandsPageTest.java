@@ -1,0 +1,80 @@
+package io.timecoin.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.timecoin.bench.BenchCommand;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.app.Main;
+import io.timecoin.timecli.TimeCliCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** docs/commands.md shows every command as its own help does; the exit codes, which all share, once for each program. */
+class CommandsPageTest {
+    private static final Path PAGE = Path.of("../../docs/commands.md");
+    private static final String BEGIN = "<!-- commands -->\n";
+    private static final int WIDTH = 110;
+    private static final Set<String> EXIT_CODES =
+            Set.of(
+                    UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST_HEADING,
+                    UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST);
+
+    @Test
+    void thePageShowsTheHelpOfEveryCommand() throws IOException {
+        CliContext context = CliContext.ofProcess();
+        StringBuilder commands = new StringBuilder();
+        List.of(
+                        BenchCommand.timenetWithBenchmarks(context),
+                        Release.commandLine(context),
+                        TimeCliCommand.commandLine(context),
+                        Main.commandLine())
+                .forEach(program -> describe(program.setUsageHelpWidth(WIDTH), "##", commands));
+        String page = Files.readString(PAGE);
+        String head = page.substring(0, page.indexOf(BEGIN) + BEGIN.length());
+
+        if (Boolean.getBoolean("docs.update")) {
+            page = head + commands;
+            Files.writeString(PAGE, page);
+        }
+
+        assertThat(page)
+                .as(
+                        "%s is out of date; renew it: mvn -pl operator/release -am test -Dtest=CommandsPageTest -Ddocs.update=true -Dsurefire.failIfNoSpecifiedTests=false",
+                        PAGE)
+                .isEqualTo(head + commands);
+    }
+
+    private static void describe(CommandLine command, String heading, StringBuilder page) {
+        if (command.getCommandSpec().usageMessage().hidden()) {
+            return;
+        }
+        page.append("\n%s %s\n\n".formatted(heading, command.getCommandSpec().qualifiedName()))
+                .append("```\n")
+                .append(command.getUsageMessage(Ansi.OFF).strip())
+                .append("\n```\n");
+        command.getSubcommands().values().stream()
+                .distinct()
+                .forEach(below -> describe(withoutExitCodesOf(command, below), "###", page));
+    }
+
+    private static CommandLine withoutExitCodesOf(CommandLine above, CommandLine command) {
+        return exitCodes(command).equals(exitCodes(above))
+                ? command.setHelpSectionKeys(
+                        command.getHelpSectionKeys().stream()
+                                .filter(section -> !EXIT_CODES.contains(section))
+                                .toList())
+                : command;
+    }
+
+    private static Map<String, String> exitCodes(CommandLine command) {
+        return command.getCommandSpec().usageMessage().exitCodeList();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.timecoin.release;
+
+import org.jspecify.annotations.NullMarked;

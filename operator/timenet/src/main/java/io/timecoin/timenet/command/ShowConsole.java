@@ -1,0 +1,109 @@
+package io.timecoin.timenet.command;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.console.Console;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.kubernetes.ForwardedConsole;
+import io.timecoin.timenet.kubernetes.KubernetesPlatform;
+import io.timecoin.timenet.local.ConsoleView;
+import io.timecoin.timenet.local.ServedConsole;
+import io.timecoin.timenet.platform.Platform;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.Networks;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code timenet console}, which prints the web console's URL and forwards or serves it if needed. */
+@Command(
+        name = "console",
+        description =
+                "Prints the address of a network's web console. It includes a key that allows "
+                        + "pausing and rolling back rollouts. For a cluster, forwards the port until "
+                        + "interrupted.")
+final class ShowConsole implements Callable<Integer> {
+    private final CliContext context;
+    @Mixin private final NetworkOption network = new NetworkOption();
+    @Mixin private final PlatformOption on = new PlatformOption();
+
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "The network, as with -n.")
+    private Optional<String> name = Optional.empty();
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description =
+                    "Also serve the console on this port until interrupted, even if the network is down.")
+    private Optional<Integer> port = Optional.empty();
+
+    ShowConsole(CliContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try (Platform platform = on.open(context)) {
+            if (platform instanceof KubernetesPlatform cluster) {
+                forward(cluster);
+            } else {
+                showLocal();
+            }
+        }
+        return ExitCode.OK.number();
+    }
+
+    private void forward(KubernetesPlatform cluster) throws IOException, InterruptedException {
+        try (ForwardedConsole console = cluster.console(name.or(network::name), port.orElse(0))) {
+            context.terminal().print(console.address().toString());
+            awaitInterrupt();
+        }
+    }
+
+    /** Returns at once if the address could not be written: nobody can use the console without it. */
+    private void awaitInterrupt() throws InterruptedException {
+        if (!context.terminal().outFailed()) {
+            new CountDownLatch(1).await();
+        }
+    }
+
+    private void showLocal() throws InterruptedException {
+        NetworkFolder shown = Networks.of(context).existing(name.or(network::name));
+        if (port.isPresent()) {
+            serve(shown, port.get());
+            return;
+        }
+        context.terminal()
+                .print(
+                        ServedConsole.addressWithKey(shown)
+                                .orElseThrow(() -> notServed(shown))
+                                .toString());
+    }
+
+    private static CommandException notServed(NetworkFolder network) {
+        return CommandException.notFound(
+                "network %s has no console while it is down: start it with timenet up -n %s, or pass --port to serve a console anyway"
+                        .formatted(network.name(), network.name()));
+    }
+
+    private void serve(NetworkFolder network, int chosen) throws InterruptedException {
+        String key = Console.newKey();
+        try (Console console =
+                Console.start(new ConsoleView(context, network), chosen, key, context.clock())) {
+            context.terminal()
+                    .print(Console.addressWithKey(console.address().getPort(), key).toString());
+            awaitInterrupt();
+        } catch (IOException | IllegalArgumentException e) {
+            throw CommandException.badInput(
+                    "port %d is unavailable: %s; choose another one"
+                            .formatted(chosen, e.getMessage()));
+        }
+    }
+}

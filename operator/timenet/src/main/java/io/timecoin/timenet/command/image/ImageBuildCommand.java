@@ -1,0 +1,212 @@
+package io.timecoin.timenet.command.image;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
+import io.timecoin.cli.Version;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.timenet.container.ContainerBuild;
+import io.timecoin.timenet.container.ImageArchives;
+import io.timecoin.timenet.image.Distribution;
+import io.timecoin.timenet.image.Image;
+import io.timecoin.timenet.local.ImageSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code timenet image build}, which builds local and container images from the checkout. */
+@Command(
+        name = "build",
+        description = {
+            "Builds images from this checkout.",
+            "A node image is local unless you pass --archive or --push; an operator or testnet image "
+                    + "is always a container image. Without IMAGE, builds both at the checkout's "
+                    + "version, for local use and as archives."
+        })
+public final class ImageBuildCommand implements Callable<Integer> {
+    private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
+
+    /** The destination of a built image. */
+    private enum Kind {
+        /** The image store of the local platform. */
+        LOCAL,
+        ARCHIVE,
+        PUSHED
+    }
+
+    private final CliContext context;
+
+    @Parameters(
+            paramLabel = "IMAGE",
+            arity = "0..*",
+            description =
+                    "name:tag, such as time-node:1.2.1, time-operator:1.2.0 or time-testnet:1.2.0, or only a node's "
+                            + "tag. Nodes report the tag as their version.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--env",
+            paramLabel = "NAME=VALUE",
+            description = "A setting to bake in, such as TIME_LOG_FORMAT=ecs.")
+    private Map<String, String> settings = new TreeMap<>();
+
+    @Option(
+            names = "--archive",
+            description = "Write a self-contained image archive for docker load or kind load.")
+    private boolean archive;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description =
+                    "The archive's path. Default: target/jib-image.tar in node-image/node or operator/controller; for the testnet, cli/target/jib-image.tar.")
+    private Optional<Path> output = Optional.empty();
+
+    @Option(
+            names = "--push",
+            description = "Push the image to the registry in its name, using Docker's credentials.")
+    private boolean push;
+
+    @Option(
+            names = "--base",
+            paramLabel = "IMAGE",
+            defaultValue = ContainerBuild.JAVA,
+            description = "The Java 25 base image for pushed images. Default: ${DEFAULT-VALUE}.")
+    private String base = "";
+
+    public ImageBuildCommand(CliContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        checkOptions();
+        for (ImageReference name : references()) {
+            for (Kind kind :
+                    kinds(ContainerBuild.isOperator(name) || ContainerBuild.isTestnet(name))) {
+                build(name, kind);
+            }
+        }
+        return ExitCode.OK.number();
+    }
+
+    private void build(ImageReference name, Kind kind) throws IOException {
+        switch (kind) {
+            case LOCAL -> buildLocal(name);
+            case ARCHIVE -> buildArchive(name, output.orElseGet(() -> defaultOutput(name)));
+            case PUSHED -> push(name);
+        }
+    }
+
+    /** Returns the requested destinations, or the defaults for the image. */
+    private Set<Kind> kinds(boolean containerOnly) {
+        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        if (archive || output.isPresent()) {
+            kinds.add(Kind.ARCHIVE);
+        }
+        if (push) {
+            kinds.add(Kind.PUSHED);
+        }
+        if (kinds.isEmpty() && !containerOnly) {
+            kinds.add(Kind.LOCAL);
+        }
+        if (kinds.isEmpty() || (names.isEmpty() && !push)) {
+            kinds.add(Kind.ARCHIVE);
+        }
+        return kinds;
+    }
+
+    private void checkOptions() {
+        settings.keySet().stream()
+                .filter(name -> !VARIABLE.matcher(name).matches())
+                .findFirst()
+                .ifPresent(name -> {
+                    throw CommandException.badInput(
+                            "\""
+                                    + name
+                                    + "\" is not a valid variable name: use a letter, then A-Z, 0-9 and _");
+                });
+        if (output.isPresent() && names.size() != 1) {
+            throw CommandException.badInput("--output requires exactly one IMAGE");
+        }
+    }
+
+    private List<ImageReference> references() {
+        return names.isEmpty()
+                ? Stream.of(Distribution.REPOSITORY, ContainerBuild.OPERATOR)
+                        .map(name -> new ImageReference(name, Version.NUMBER))
+                        .toList()
+                : names.stream().map(ImageBuildCommand::reference).toList();
+    }
+
+    private static ImageReference reference(String text) {
+        if (text.contains("@")) {
+            throw CommandException.badInput(
+                    "%s has a digest, which is known only after the build: write name:tag"
+                            .formatted(text));
+        }
+        String full = text.indexOf(':') < 0 ? Distribution.REPOSITORY + ":" + text : text;
+        try {
+            return ImageReference.parse(full);
+        } catch (IllegalArgumentException e) {
+            throw CommandException.badInput(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void buildLocal(ImageReference name) {
+        requireUnused(name);
+        Image image = new ImageSource(context).build(name, settings);
+        context.terminal()
+                .print(
+                        "built "
+                                + name
+                                + (image.manifest().cached() ? "" : " (without a trained cache)"));
+    }
+
+    private void buildArchive(ImageReference name, Path file) throws IOException {
+        Path archive = new ImageArchives(context).build(name, settings, base);
+        Files.copy(archive, file, StandardCopyOption.REPLACE_EXISTING);
+        context.terminal().print("wrote " + name + " to " + file);
+    }
+
+    private void push(ImageReference name) throws IOException {
+        ContainerBuild.on(context).push(name, settings, base);
+        context.terminal().print("pushed " + name);
+    }
+
+    private Path defaultOutput(ImageReference name) {
+        if (ContainerBuild.isTestnet(name)) {
+            return context.requireCheckout().resolve("cli/target/jib-image.tar");
+        }
+        return context.requireCheckout()
+                .resolve(
+                        ContainerBuild.isOperator(name) ? "operator/controller" : "node-image/node")
+                .resolve("target/jib-image.tar");
+    }
+
+    /** Refuses to replace an image in use: a crashed masternode must restart with the same code. */
+    private void requireUnused(ImageReference name) {
+        List<String> users = new ImageSource(context).usersOf(name);
+        if (!users.isEmpty()) {
+            throw CommandException.failed(
+                    name
+                            + " is in use by "
+                            + String.join(", ", users)
+                            + "; build another tag, or take the network down first");
+        }
+    }
+}

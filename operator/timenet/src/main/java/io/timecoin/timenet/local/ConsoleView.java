@@ -1,0 +1,98 @@
+package io.timecoin.timenet.local;
+
+import io.timecoin.api.NodeAccess;
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
+import io.timecoin.console.network.NetworkChange;
+import io.timecoin.console.network.RefusedException;
+import io.timecoin.console.network.WatchedNetwork;
+import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.platform.PreviousImage;
+import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.timenet.local.state.DesiredState;
+import io.timecoin.timenet.platform.ManifestLoader;
+import io.timecoin.timenet.state.Assignment;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Adapts a local network to the interface that the web console uses. */
+public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
+    public ConsoleView(CliContext context, NetworkFolder folder) {
+        this(new LocalNetwork(context, folder));
+    }
+
+    @Override
+    public TimeNetwork resource() {
+        TimeNetwork whole = network.desired();
+        whole.setStatus(network.effectiveStatus());
+        return whole;
+    }
+
+    @Override
+    public List<String> events() {
+        return network.events();
+    }
+
+    @Override
+    public SortedMap<String, NodeAccess> nodes() {
+        PortBlock ports = network.ports();
+        SortedMap<String, NodeAccess> nodes = new TreeMap<>();
+        for (NodeFolder node : network.folder().nodes()) {
+            int slot = node.assignment().map(Assignment::slot).orElse(0);
+            Optional<String> cookie = StateFiles.readText(node.cookie()).map(String::strip);
+            nodes.put(node.name(), new NodeAccess(ports.rpcUri(slot), cookie));
+        }
+        return nodes;
+    }
+
+    @Override
+    public void change(NetworkChange change) throws IOException, RefusedException {
+        NetworkFolder folder = network.folder();
+        try (StateLock _ = folder.acquireCommandLock()) {
+            network.unmanagedReason()
+                    .ifPresent(why -> {
+                        throw CommandException.notFound(why);
+                    });
+            new DesiredState(network.context(), folder).store(wanted(change));
+        } catch (CommandException e) {
+            throw new RefusedException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private TimeNetwork wanted(NetworkChange change) {
+        ManifestLoader manifests = new ManifestLoader();
+        TimeNetwork desired = network.desired();
+        return switch (change) {
+            case PAUSE -> manifests.withPaused(desired, true);
+            case RESUME -> manifests.withPaused(desired, false);
+            case PROMOTE -> manifests.withAnnotation(desired, Promotions.ANNOTATION, promotion());
+            case ROLL_BACK -> manifests.withImage(desired, previousImage(desired));
+        };
+    }
+
+    private String promotion() {
+        return Optional.ofNullable(network.status().rollout())
+                .filter(rollout -> Promotions.hold(rollout).isPresent())
+                .map(Promotions::valueFor)
+                .orElseThrow(() -> CommandException.notFound(Promotions.NOTHING_HELD));
+    }
+
+    private String previousImage(TimeNetwork desired) {
+        String image = desired.getSpec().image();
+        return PreviousImage.of(network.status(), image)
+                .filter(previous -> !network.lacks(ImageReference.parse(previous)))
+                .orElseThrow(() ->
+                        CommandException.notFound(
+                                "no other image of a completed rollout is on this machine: there is"
+                                        + " nothing to go back to"));
+    }
+}

@@ -1,0 +1,92 @@
+package io.timecoin.timenet.local.state;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.crds.v1alpha1.spec.ChainSpec;
+import io.timecoin.node.settings.RecoveryList;
+import io.timecoin.node.settings.Setting;
+import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.operator.platform.NodeYaml;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Writes each node's configuration file, and the shared lists of peers, endorsements and recoveries. */
+public final class NodeFiles {
+    /** Short backoffs suit one machine, where peers are up or will be within seconds. */
+    private static final String FIRST_DIAL_BACKOFF = "250ms";
+
+    private static final String MAX_DIAL_BACKOFF = "2s";
+
+    private NodeFiles() {}
+
+    /** Writes the network's settings into a node's configuration file, and keeps those that the user added. */
+    static void writeConfiguration(
+            NetworkFolder network, ChainSpec chain, NodeFolder node, int rpcPort, int p2pPort) {
+        NodeYaml settings =
+                read(node.configuration())
+                        .set(Setting.NAME, node.name())
+                        .node(
+                                chain,
+                                node.data().toString(),
+                                network.genesis().toString(),
+                                node.key().toString())
+                        .join(chain)
+                        .set(Setting.P2P_LISTEN, local(p2pPort))
+                        .set(Setting.RPC_LISTEN, local(rpcPort))
+                        .set(Setting.PEERS_FILE, network.peers().toString())
+                        .setDefault(Setting.DIAL_BACKOFF_INITIAL, FIRST_DIAL_BACKOFF)
+                        .setDefault(Setting.DIAL_BACKOFF_MAX, MAX_DIAL_BACKOFF);
+        StateFiles.readText(network.advertised())
+                .ifPresent(host -> advertise(settings, host.strip(), p2pPort));
+        if (settings.isChanged()) {
+            StateFiles.writeText(node.configuration(), settings.render());
+        }
+    }
+
+    private static void advertise(NodeYaml settings, String host, int port) {
+        boolean isIpv6 = host.indexOf(':') >= 0;
+        settings.set(Setting.P2P_LISTEN, (isIpv6 ? "[::]:" : "0.0.0.0:") + port)
+                .set(Setting.P2P_ADVERTISE, (isIpv6 ? "[" + host + "]" : host) + ":" + port);
+    }
+
+    private static NodeYaml read(Path file) {
+        try {
+            return NodeYaml.parse(StateFiles.readText(file).orElse(""));
+        } catch (IllegalArgumentException e) {
+            throw CommandException.failed(file + String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Writes the list of peers: the network's own masternodes, then those of the spec. */
+    static void writePeers(NetworkFolder network, String peers) {
+        writeIfChanged(network.peers(), peers);
+    }
+
+    /** Writes the list of endorsed masternodes where nodes look for it. */
+    public static void writeEndorsed(NetworkFolder network, String endorsed) {
+        writeIfChanged(network.peers().resolveSibling(EndorsementList.FILE), endorsed);
+    }
+
+    /** Writes the list of accepted recoveries where nodes look for it. */
+    public static void writeRecoveries(NetworkFolder network, List<String> accepted) {
+        Path file = network.peers().resolveSibling(RecoveryList.FILE);
+        if (!accepted.isEmpty() || Files.exists(file)) {
+            writeIfChanged(file, RecoveryList.render(accepted));
+        }
+    }
+
+    /** Nodes reload a list whenever it is written. */
+    private static void writeIfChanged(Path file, String text) {
+        if (StateFiles.readText(file).filter(text::equals).isEmpty()) {
+            StateFiles.writeText(file, text);
+        }
+    }
+
+    /** Returns the loopback address with this port. */
+    static String local(int port) {
+        return "127.0.0.1:" + port;
+    }
+}

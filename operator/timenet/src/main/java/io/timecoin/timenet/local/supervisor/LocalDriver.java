@@ -1,0 +1,268 @@
+package io.timecoin.timenet.local.supervisor;
+
+import io.timecoin.cli.context.PortBlock;
+import io.timecoin.cli.context.ProcessRecord;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLock;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.Tier;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.operator.platform.EndorsementList;
+import io.timecoin.operator.platform.Masternodes;
+import io.timecoin.operator.platform.NodeClient;
+import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.network.Health;
+import io.timecoin.operator.rollout.network.Instance;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.network.RegistrationState;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.Hibernation;
+import io.timecoin.timenet.local.process.NodeFailure;
+import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.local.process.ProcessStep;
+import io.timecoin.timenet.local.process.RevisionTemplate;
+import io.timecoin.timenet.local.state.JoinedGenesis;
+import io.timecoin.timenet.local.state.NodeFiles;
+import io.timecoin.timenet.local.state.NodeProvisioner;
+import io.timecoin.timenet.state.Assignment;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Observes local processes for the rollout logic and performs its actions. It makes no decisions.
+ *
+ * <p>An action is persisted as an assignment; {@link NodeProcesses#converge} then drives the process to it, over
+ * several reconciles if necessary.
+ */
+public final class LocalDriver implements AutoCloseable {
+    /** Consecutive crashes after which a process is reported as crash-looping. */
+    private static final int CRASH_LOOP_AFTER = 3;
+
+    /** The nodes share this machine's cores: if all were polled at once, the last would time out. */
+    private static final int MAX_CONCURRENT_POLLS = 12;
+
+    private final NetworkFolder network;
+    private final NodeProcesses processes;
+    private final NodeClient client;
+    private final PortBlock ports;
+    private final LocalRegistrar registrar;
+    private final Clock clock;
+    private final ExecutorService polls =
+            Executors.newFixedThreadPool(MAX_CONCURRENT_POLLS, Thread.ofVirtual().factory());
+
+    public LocalDriver(
+            NetworkFolder network, NodeProcesses processes, PortBlock ports, Clock clock) {
+        this.network = network;
+        this.processes = processes;
+        this.client = new NodeClient(clock);
+        this.ports = ports;
+        this.registrar = new LocalRegistrar(network, ports, client, clock);
+        this.clock = clock;
+    }
+
+    public PortBlock ports() {
+        return ports;
+    }
+
+    /** Polls in parallel all masternodes that are in the spec or have not been removed yet. */
+    public Observation observe(TimeNetwork desired) {
+        if (desired.getSpec().chain().join() != null) {
+            JoinedGenesis.persist(network, desired.getSpec().chain().join());
+        }
+        List<NodeSlot> nodeSlots = NodeSlot.of(desired.getSpec(), network.nodes());
+        List<CompletableFuture<Masternode>> looks =
+                nodeSlots.stream()
+                        .map(nodeSlot -> CompletableFuture.supplyAsync(() -> poll(nodeSlot), polls))
+                        .toList();
+        List<Masternode> masternodes = looks.stream().map(CompletableFuture::join).toList();
+        RegistrationState registration =
+                new RegistrationState(nodeIds(nodeSlots), registrar.obstacles());
+        return new Observation(masternodes, registration, clock.instant());
+    }
+
+    private Map<String, String> nodeIds(List<NodeSlot> nodeSlots) {
+        Map<String, String> ids = new TreeMap<>();
+        for (NodeSlot nodeSlot : nodeSlots) {
+            network.node(nodeSlot.name())
+                    .publicKey()
+                    .map(PublicKey::fromHex)
+                    .ifPresent(key -> ids.put(nodeSlot.name(), NodeId.of(key).toHex()));
+        }
+        return ids;
+    }
+
+    private Masternode poll(NodeSlot nodeSlot) {
+        NodeFolder node = network.node(nodeSlot.name());
+        ProcessStep.Facts facts = processes.facts(node);
+        Optional<Instance> instance = facts.process().map(LocalDriver::instance);
+        NodeClient.PollResult answer =
+                facts.alive()
+                        ? queryHealth(node, instance)
+                        : new NodeClient.PollResult(new Health.NotRunning(), false);
+        return new Masternode(
+                nodeSlot.name(),
+                nodeSlot.pool(),
+                nodeSlot.tier(),
+                facts.wanted(),
+                instance.filter(_ -> facts.alive() || !facts.stopped()),
+                container(node, facts),
+                answer.ready(),
+                Optional.empty(),
+                answer.health());
+    }
+
+    private NodeClient.PollResult queryHealth(NodeFolder node, Optional<Instance> instance) {
+        int slot = node.assignment().map(Assignment::slot).orElse(0);
+        return client.poll(ports.rpcUri(slot), instance.map(Instance::id).orElse(""));
+    }
+
+    private static Instance instance(ProcessRecord process) {
+        return new Instance(
+                process.instance(), process.revision(), process.startedAt(), process.crashes());
+    }
+
+    private static ContainerState container(NodeFolder node, ProcessStep.Facts facts) {
+        if (facts.alive()) {
+            return new ContainerState.Running();
+        }
+        if (facts.stopped()) {
+            return new ContainerState.Stopped(
+                    node.isHibernated() ? "hibernated" : "stopped by timenet stop");
+        }
+        if (facts.wanted().isEmpty()) {
+            return new ContainerState.Stopped("never started");
+        }
+        int crashes = facts.process().map(ProcessRecord::crashes).orElse(0);
+        boolean endedByItself =
+                facts.process().filter(last -> last.stopRequested().isEmpty()).isPresent();
+        return new ContainerState.Waiting(
+                (crashes >= CRASH_LOOP_AFTER ? ContainerState.CRASH_LOOP : "Starting")
+                        + (endedByItself ? ": last exit: " + NodeFailure.of(node.log()) : ""));
+    }
+
+    /** Performs a rollout action. Idempotent. */
+    public void act(Action action) {
+        NodeFolder node = network.node(action.masternode());
+        switch (action) {
+            case Action.Assign(_, String revision, boolean atOnce) -> {
+                if (atOnce) {
+                    NodeProcesses.skipShutdownWait(node);
+                }
+                assign(node, revision);
+            }
+            case Action.DeleteStuck stuck -> deleteStuck(node, stuck.instance());
+            case Action.Terminate _ -> NodeProcesses.skipShutdownWait(node);
+            case Action.FinalizeUpgrade _ ->
+                    node.assignment()
+                            .ifPresent(known ->
+                                    client.finalizeUpgrade(
+                                            ports.rpcUri(known.slot()), Optional.empty()));
+            case Action.Register _ -> wanted(node).ifPresent(registrar::register);
+            case Action.Deregister _ -> registrar.deregister(node.name());
+            case Action.Remove _ -> remove(node);
+        }
+    }
+
+    /** Stops the masternodes that the status lists as hibernated, and lets the others run. */
+    public void reconcileHibernation(TimeNetworkStatus decided) {
+        network.nodes()
+                .forEach(
+                        node -> node.setHibernated(Hibernation.isHibernated(decided, node.name())));
+    }
+
+    private void assign(NodeFolder node, String revision) {
+        Assignment known =
+                node.assignment()
+                        .orElseThrow(() ->
+                                new IllegalStateException(node.name() + " was never prepared"));
+        node.assign(known.withRevision(revision));
+        node.setStopped(false);
+    }
+
+    /** Rereads the spec for this masternode, because a command may have changed it since the last poll. */
+    private Optional<Masternodes.Desired> wanted(NodeFolder node) {
+        return network.desired().stream()
+                .flatMap(desired -> Masternodes.of(desired.getSpec()).stream())
+                .filter(one -> one.name().equals(node.name()))
+                .findFirst();
+    }
+
+    /** Clears the revision to stop the process, then frees its slot. The command lock keeps the spec stable. */
+    private void remove(NodeFolder node) {
+        Optional<StateLock> commands = StateLock.tryAcquire(network.commandLock());
+        if (commands.isEmpty()) {
+            return;
+        }
+        try (StateLock _ = commands.get()) {
+            if (wanted(node).isPresent()) {
+                return;
+            }
+            if (processes.facts(node).alive()) {
+                assign(node, "");
+            } else {
+                new NodeProvisioner(network, ports).retire(network.desired().orElseThrow(), node);
+            }
+        }
+    }
+
+    private void deleteStuck(NodeFolder node, String instance) {
+        node.process()
+                .filter(process -> process.instance().equals(instance))
+                .filter(process -> process.stopRequested().isEmpty())
+                .ifPresent(_ -> NodeProcesses.terminate(node, clock.instant()));
+    }
+
+    /**
+     * Moves each process one step towards its assignment.
+     *
+     * @return an error message for each failure
+     */
+    public List<String> converge() {
+        return network.nodes().stream().flatMap(node -> converge(node).stream()).toList();
+    }
+
+    private Optional<String> converge(NodeFolder node) {
+        try {
+            processes.converge(node, clock.instant());
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(node.name() + " cannot be started: " + e.getMessage());
+        }
+    }
+
+    /** Stores the template of the spec's revision before any masternode is assigned to it. */
+    public void persistRevision(TimeNetwork desired) {
+        RevisionTemplate template = RevisionTemplate.of(desired.getSpec());
+        if (StateFiles.readText(network.revision(template.id())).isEmpty()) {
+            StateFiles.write(network.revision(template.id()), template);
+        }
+    }
+
+    /** Endorses the network's own masternodes and those of {@code spec.endorse}. */
+    public void persistEndorsements(TimeNetwork desired, Observation observed) {
+        List<String> own =
+                observed.masternodes().stream()
+                        .filter(masternode -> masternode.tier() != Tier.NONE)
+                        .flatMap(masternode -> observed.registrations().nodeId(masternode).stream())
+                        .toList();
+        NodeFiles.writeEndorsed(network, EndorsementList.render(own, desired.getSpec().endorse()));
+    }
+
+    @Override
+    public void close() {
+        polls.close();
+        client.close();
+    }
+}

@@ -1,0 +1,174 @@
+package io.timecoin.timenet.local.supervisor;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.Decision;
+import io.timecoin.operator.rollout.Rollout;
+import io.timecoin.operator.rollout.network.Observation;
+import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.reconcile.RolloutEvent;
+import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.timenet.local.state.JoinedGenesis;
+import io.timecoin.timenet.local.state.NodeFiles;
+import io.timecoin.timenet.state.NetworkFolder;
+import java.nio.file.Files;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the reconcile loop of one local network.
+ *
+ * <ol>
+ *   <li>Poll every masternode.
+ *   <li>Let the rollout logic decide, from the spec, the observations and the stored status.
+ *   <li>Store the new status; only then act.
+ *   <li>Move every process one step towards its assignment.
+ * </ol>
+ *
+ * <p>All state between reconciles is on disk, so a supervisor can be killed and replaced at any time.
+ */
+public final class Supervisor {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+    /** The longest poll interval for a small network, so that a stopped or crashed node is noticed. */
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private static final String NOT_OBSERVED = "NotObserved";
+
+    private final NetworkFolder network;
+    private final LocalDriver driver;
+    private final Clock clock;
+    private List<String> lastErrors = List.of();
+
+    public Supervisor(NetworkFolder network, LocalDriver driver, Clock clock) {
+        this.network = network;
+        this.driver = driver;
+        this.clock = clock;
+    }
+
+    /** Reconciles until the thread is interrupted or the process exits. */
+    public void run() {
+        LOG.info("supervisor of network {} runs", network.name());
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                long desiredAt = network.desiredAt();
+                convergeFor(reconcileSafely(), desiredAt);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A failed reconcile, for example on a full disk, is retried; the nodes keep running. */
+    private Duration reconcileSafely() {
+        try {
+            return reconcile();
+        } catch (RuntimeException e) {
+            LOG.error("reconciling the network failed and will be retried: {}", e.toString(), e);
+            return MAX_POLL_INTERVAL;
+        }
+    }
+
+    /** If observing fails, replaces the stale health in the status with {@code NotObserved} conditions. */
+    private Decision decide(TimeNetworkStatus previous) {
+        try {
+            TimeNetwork desired =
+                    network.desired()
+                            .orElseThrow(() ->
+                                    new IllegalStateException(
+                                            "the network was removed while its supervisor was running"));
+            driver.persistRevision(desired);
+            Observation observed = driver.observe(desired);
+            driver.persistEndorsements(desired, observed);
+            NodeFiles.writeRecoveries(network, desired.getSpec().acceptedRecoveries());
+            return Rollout.decide(
+                    JoinedGenesis.resolve(network, desired), observed, previous, clock.instant());
+        } catch (RuntimeException e) {
+            // Without this file, the network was never observed or has been deleted.
+            if (Files.exists(network.lastReconcile())) {
+                network.setStatus(unobserved(previous, e));
+            }
+            throw e;
+        }
+    }
+
+    private TimeNetworkStatus unobserved(TimeNetworkStatus previous, RuntimeException cause) {
+        String message = "the supervisor cannot observe the network: " + cause.getMessage();
+        List<Condition> conditions =
+                Stream.of(
+                                new ConditionResult("Ready", "Unknown", NOT_OBSERVED, message),
+                                new ConditionResult("Degraded", true, NOT_OBSERVED, message))
+                        .map(result ->
+                                result.condition(
+                                        previous, previous.observedGeneration(), clock.instant()))
+                        .toList();
+        return previous.toBuilder()
+                .phase(Phase.DEGRADED)
+                .masternodes(null)
+                .connections(null)
+                .members(List.of())
+                .conditions(conditions)
+                .build();
+    }
+
+    /** Runs one reconcile, and returns the delay until the next. */
+    public Duration reconcile() {
+        TimeNetworkStatus previous = network.status();
+        Instant began = clock.instant();
+        Decision decision = decide(previous);
+        if (!decision.status().equals(previous)) {
+            network.setStatus(decision.status());
+        }
+        StateFiles.writeText(network.lastReconcile(), began.toString());
+        decision.events().forEach(this::emit);
+        driver.reconcileHibernation(decision.status());
+        decision.actions().forEach(this::act);
+        convergeProcesses();
+        Duration recheck = decision.recheckAfter();
+        return recheck.compareTo(MAX_POLL_INTERVAL) < 0 ? recheck : MAX_POLL_INTERVAL;
+    }
+
+    private void act(Action action) {
+        LOG.info("{}", action);
+        driver.act(action);
+    }
+
+    private void emit(RolloutEvent event) {
+        String text = event.reason().text() + ": " + event.message();
+        if (event.reason().isWarning()) {
+            LOG.warn("{}", text);
+        } else {
+            LOG.info("{}", text);
+        }
+        network.appendEvent(clock.instant().truncatedTo(ChronoUnit.MILLIS) + " " + text);
+    }
+
+    /** Converges the processes until the next reconcile is due or the desired state changes. */
+    private void convergeFor(Duration pause, long desiredAt) throws InterruptedException {
+        PollIntervals intervals = new PollIntervals(network.nodes().size());
+        long nanos = intervals.reconcile(pause).toNanos();
+        long end = System.nanoTime() + nanos;
+        for (long left = nanos;
+                left > 0 && network.desiredAt() == desiredAt;
+                left = end - System.nanoTime()) {
+            Thread.sleep(Duration.ofNanos(Math.min(left, intervals.processCheck().toNanos())));
+            convergeProcesses();
+        }
+    }
+
+    /** Converges the processes, and logs each failure only when it first occurs. */
+    private void convergeProcesses() {
+        List<String> found = driver.converge();
+        found.stream().filter(trouble -> !lastErrors.contains(trouble)).forEach(LOG::error);
+        lastErrors = found;
+    }
+}

@@ -1,0 +1,196 @@
+package io.timecoin.timenet.state;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLayout;
+import io.timecoin.cli.context.StateLock;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives access to a local network's directory: its spec, its status and its masternodes' directories. */
+public record NetworkFolder(Path path) {
+    /** Most commands hold the lock briefly; an image build holds it longer. */
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
+
+    public String name() {
+        return path.getFileName().toString();
+    }
+
+    /** Whether a desired state has been stored. */
+    public boolean exists() {
+        return Files.exists(desiredFile());
+    }
+
+    /** Returns the current desired state. */
+    public Optional<TimeNetwork> desired() {
+        return StateFiles.readText(desiredFile()).map(TimeNetworkCodec::parse);
+    }
+
+    /** Returns when the desired state was written, in epoch milliseconds; 0 if unknown. */
+    public long desiredAt() {
+        return desiredFile().toFile().lastModified();
+    }
+
+    public void setDesired(TimeNetwork network) {
+        StateFiles.writeText(desiredFile(), TimeNetworkCodec.toYaml(network));
+    }
+
+    /** Returns the last applied manifest; commands may have changed the desired state since. */
+    public Optional<TimeNetwork> applied() {
+        return StateFiles.readText(appliedFile()).map(TimeNetworkCodec::parse);
+    }
+
+    public void setApplied(TimeNetwork network) {
+        StateFiles.writeText(appliedFile(), TimeNetworkCodec.toYaml(network));
+    }
+
+    private Path appliedFile() {
+        return path.resolve("applied.yaml");
+    }
+
+    private Path desiredFile() {
+        return path.resolve(StateLayout.MANIFEST);
+    }
+
+    /** Returns the stored status, which is empty before the first reconcile. */
+    public TimeNetworkStatus status() {
+        return StateFiles.read(statusFile(), TimeNetworkStatus.class)
+                .orElseGet(() -> TimeNetworkStatus.builder().build());
+    }
+
+    /** Stores the status; only the supervisor may call this. */
+    public void setStatus(TimeNetworkStatus status) {
+        StateFiles.write(statusFile(), status);
+    }
+
+    private Path statusFile() {
+        return path.resolve("status.json");
+    }
+
+    /** The file that the supervisor touches after each reconcile. */
+    public Path lastReconcile() {
+        return path.resolve("last-look");
+    }
+
+    public Path genesis() {
+        return path.resolve(StateLayout.GENESIS);
+    }
+
+    /** Addresses and identities of the masternodes, read by each node. */
+    public Path peers() {
+        return path.resolve("peers.yaml");
+    }
+
+    public Path revision(String id) {
+        return revisions().resolve(id + ".json");
+    }
+
+    /** The folder with one file per revision. */
+    public Path revisions() {
+        return path.resolve("revisions");
+    }
+
+    public Path supervisorLog() {
+        return path.resolve("supervisor.log");
+    }
+
+    public Path supervisorProcess() {
+        return path.resolve("supervisor.json");
+    }
+
+    /** The lock that the supervisor holds while it runs. */
+    public Path supervisorLock() {
+        return path.resolve("supervisor.lock");
+    }
+
+    /** The lock that a command holds while it changes the desired state. */
+    public Path commandLock() {
+        return path.resolve("command.lock");
+    }
+
+    /**
+     * Acquires the lock that serializes changes to the network.
+     *
+     * @throws CommandException if another command does not release it in time
+     */
+    public StateLock acquireCommandLock() {
+        return StateLock.acquire(commandLock(), LOCK_TIMEOUT)
+                .orElseThrow(() ->
+                        CommandException.failed(
+                                "another timenet command is changing network %s; try again when it is done"
+                                        .formatted(name())));
+    }
+
+    /** The funding key in PEM. */
+    public Path fundingKey() {
+        return path.resolve("funding.pem");
+    }
+
+    /** The lock that is held while the funding key's coins are spent. */
+    public Path fundingLock() {
+        return path.resolve("funding.lock");
+    }
+
+    /** Holds the masternodes' registration and deregistration transactions. */
+    public Path registrations() {
+        return path.resolve("registrations");
+    }
+
+    /** Holds the console's address and key. */
+    public Path console() {
+        return path.resolve("console.json");
+    }
+
+    /** Holds the host name or IP that the masternodes advertise; without it they are reachable only locally. */
+    public Path advertised() {
+        return path.resolve("advertised");
+    }
+
+    public Path ports() {
+        return path.resolve(StateLayout.PORTS);
+    }
+
+    public NodeFolder node(String name) {
+        return new NodeFolder(nodesFolder().resolve(name));
+    }
+
+    /** Returns the masternodes that have an assignment, sorted by name; the others have only a key. */
+    public List<NodeFolder> nodes() {
+        return allNodes().stream().filter(node -> node.assignment().isPresent()).toList();
+    }
+
+    /** Returns all current and former masternodes, sorted by name. */
+    public List<NodeFolder> allNodes() {
+        return StateFiles.names(nodesFolder()).stream().map(this::node).toList();
+    }
+
+    private Path nodesFolder() {
+        return path.resolve(StateLayout.NODES);
+    }
+
+    public Path events() {
+        return path.resolve("events.log");
+    }
+
+    /** Adds one line to the events that {@code timenet} shows. */
+    public void appendEvent(String line) {
+        try {
+            Files.writeString(
+                    events(),
+                    line + System.lineSeparator(),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.timecoin.timenet.state;
+
+import io.timecoin.cli.CommandException;
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.NetworkSelector;
+import io.timecoin.cli.context.StateFiles;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Looks up local networks by name. */
+public record Networks(Path root) {
+    public static Networks of(CliContext context) {
+        return new Networks(context.directories().networks());
+    }
+
+    public NetworkFolder network(String name) {
+        NetworkSelector.checkName(name);
+        return new NetworkFolder(root.resolve(name));
+    }
+
+    public List<NetworkFolder> all() {
+        return StateFiles.names(root).stream()
+                .map(name -> new NetworkFolder(root.resolve(name)))
+                .filter(NetworkFolder::exists)
+                .toList();
+    }
+
+    /**
+     * Returns the network that {@link NetworkSelector} selects.
+     *
+     * @throws CommandException if there is no such network
+     */
+    public NetworkFolder existing(Optional<String> name) {
+        name.ifPresent(this::network);
+        List<String> known = all().stream().map(NetworkFolder::name).toList();
+        return network(new NetworkSelector(known, "this machine").choose(name));
+    }
+}

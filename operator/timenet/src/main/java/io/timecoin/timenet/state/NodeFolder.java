@@ -1,0 +1,130 @@
+package io.timecoin.timenet.state;
+
+import io.timecoin.cli.context.ProcessRecord;
+import io.timecoin.cli.context.Processes;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.cli.context.StateLayout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Gives access to a local masternode's directory. */
+public record NodeFolder(Path path) {
+    /** File names within {@link #identity()}. */
+    public static final String KEY = "key.pem";
+
+    public static final String PUBLIC_KEY = "public";
+
+    public String name() {
+        return path.getFileName().toString();
+    }
+
+    /** Holds the private and public key; created once, atomically. */
+    public Path identity() {
+        return path.resolve("identity");
+    }
+
+    /** The private key in PEM, readable by its owner only. */
+    public Path key() {
+        return identity().resolve(KEY);
+    }
+
+    /** The public key in hexadecimal digits, once there is an identity. */
+    public Optional<String> publicKey() {
+        return StateFiles.readText(identity().resolve(PUBLIC_KEY)).map(String::strip);
+    }
+
+    public Path configuration() {
+        return path.resolve("node.yaml");
+    }
+
+    public Path data() {
+        return path.resolve("data");
+    }
+
+    /** The file that a process locks for as long as it uses the data. */
+    public Path dataLock() {
+        return data().resolve("lock");
+    }
+
+    /** The RPC cookie, which the node regenerates at each start. */
+    public Path cookie() {
+        return path.resolve(StateLayout.COOKIE);
+    }
+
+    /** While this file exists, a stopping node exits without waiting until the quorum can tolerate losing it. */
+    public Path stopNow() {
+        return data().resolve("stop.now");
+    }
+
+    public Path log() {
+        return path.resolve("node.log");
+    }
+
+    public Optional<Assignment> assignment() {
+        return StateFiles.read(path.resolve(StateLayout.ASSIGNMENT), Assignment.class);
+    }
+
+    public void assign(Assignment assignment) {
+        StateFiles.write(path.resolve(StateLayout.ASSIGNMENT), assignment);
+    }
+
+    /** Removes the masternode's assignment and process record. Its key is kept. */
+    public void retire() {
+        StateFiles.delete(path.resolve(StateLayout.PROCESS));
+        StateFiles.delete(path.resolve(StateLayout.ASSIGNMENT));
+    }
+
+    /** The process that was started last, alive or not. */
+    public Optional<ProcessRecord> process() {
+        return StateFiles.read(path.resolve(StateLayout.PROCESS), ProcessRecord.class);
+    }
+
+    /** The process of the masternode, if it runs. */
+    public Optional<ProcessHandle> running() {
+        return process().flatMap(record -> Processes.find(record, path));
+    }
+
+    public void recordProcess(ProcessRecord process) {
+        StateFiles.write(path.resolve(StateLayout.PROCESS), process);
+    }
+
+    /** Whether the user has stopped the masternode. */
+    public boolean stopped() {
+        return isMarked("stopped");
+    }
+
+    public void setStopped(boolean stopped) {
+        mark("stopped", stopped);
+    }
+
+    /** Whether the spec hibernates the masternode. */
+    public boolean isHibernated() {
+        return isMarked("asleep");
+    }
+
+    public void setHibernated(boolean asleep) {
+        if (asleep != isHibernated()) {
+            mark("asleep", asleep);
+        }
+    }
+
+    private boolean isMarked(String marker) {
+        return Files.exists(path.resolve(marker));
+    }
+
+    private void mark(String marker, boolean isSet) {
+        try {
+            if (isSet) {
+                Files.createDirectories(path);
+                Files.writeString(path.resolve(marker), "");
+            } else {
+                Files.deleteIfExists(path.resolve(marker));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.timecoin.timenet.local;
+
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.status.StableRevision;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.timenet.local.process.NodeProcesses;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
+import java.time.Instant;
+
+/** Networks to test with. */
+public final class TestNetworks {
+    /** Four masternodes, one of each tier. */
+    public static final String YAML =
+            """
+            apiVersion: time-coin.io/v1alpha1
+            kind: TimeNetwork
+            metadata: {name: testnet}
+            spec:
+              image: time-node:1.0.0
+              chain: {network: Testnet, blockInterval: 2s}
+              masternodes:
+              - {name: gold, tier: Gold}
+              - {name: silver, tier: Silver}
+              - {name: bronze, tier: Bronze}
+              - {name: free, tier: Free, env: [{name: TIME_LOG_LEVEL, value: debug}]}
+            """;
+
+    private TestNetworks() {}
+
+    /** That network without a pool. */
+    public static TimeNetwork without(String pool) {
+        return TimeNetworkCodec.parse(YAML.replaceAll("(?m)^.*name: " + pool + ",.*\n", ""));
+    }
+
+    /** That network with an image. */
+    public static TimeNetwork withImage(String image) {
+        return TimeNetworkCodec.parse(YAML.replace("time-node:1.0.0", image));
+    }
+
+    /** What a complete rollout leaves in the folder of a prepared network. */
+    public static void leaveAsRolledOut(NetworkFolder network, TimeNetwork wanted) {
+        Revision revision = Revision.of(wanted.getSpec());
+        for (NodeFolder node : network.nodes()) {
+            node.assign(node.assignment().orElseThrow().withRevision(revision.id()));
+        }
+        network.setStatus(
+                TimeNetworkStatus.builder()
+                        .stable(new StableRevision(revision.id(), revision.image()))
+                        .build());
+    }
+
+    public static void killAll(NetworkFolder network) {
+        network.nodes().forEach(NodeProcesses::kill);
+        network.nodes().forEach(node -> NodeProcesses.stopAndWait(node, Instant.now()));
+    }
+}

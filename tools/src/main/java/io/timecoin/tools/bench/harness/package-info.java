@@ -1,5 +1,0 @@
-/** Runs the processes of a benchmark in isolation from the networks of the user. */
-@NullMarked
-package io.timecoin.tools.bench.harness;
-
-import org.jspecify.annotations.NullMarked;

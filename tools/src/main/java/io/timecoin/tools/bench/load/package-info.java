@@ -1,5 +1,0 @@
-/** Generates the payments and the invalid traffic that benchmarks send to nodes. */
-@NullMarked
-package io.timecoin.tools.bench.load;
-
-import org.jspecify.annotations.NullMarked;

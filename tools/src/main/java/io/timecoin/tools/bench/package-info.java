@@ -1,5 +1,0 @@
-/** Implements {@code timenet bench}. Benchmarks print medians and, unlike tests, do not fail on a slow machine. */
-@NullMarked
-package io.timecoin.tools.bench;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Developer tools: the simulator, the benchmarks and the release builder. */
-@NullMarked
-package io.timecoin.tools;
-
-import org.jspecify.annotations.NullMarked;

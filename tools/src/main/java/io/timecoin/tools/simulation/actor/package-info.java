@@ -1,5 +1,0 @@
-/** Simulates the parties that act on a network: coin owners, masternode owners, the operator and attackers. */
-@NullMarked
-package io.timecoin.tools.simulation.actor;
-
-import org.jspecify.annotations.NullMarked;

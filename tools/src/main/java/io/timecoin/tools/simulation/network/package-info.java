@@ -1,5 +1,0 @@
-/** Simulates nodes, links, disks, CPUs and time, with the faults that can be injected into them. */
-@NullMarked
-package io.timecoin.tools.simulation.network;
-
-import org.jspecify.annotations.NullMarked;

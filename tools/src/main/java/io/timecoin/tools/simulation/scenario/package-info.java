@@ -1,5 +1,0 @@
-/** Defines the scenarios of the simulator: scripts of faults and the progress that must follow them. */
-@NullMarked
-package io.timecoin.tools.simulation.scenario;
-
-import org.jspecify.annotations.NullMarked;

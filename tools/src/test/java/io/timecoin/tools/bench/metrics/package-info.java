@@ -1,5 +1,0 @@
-/** Tests of this package. */
-@NullMarked
-package io.timecoin.tools.bench.metrics;
-
-import org.jspecify.annotations.NullMarked;

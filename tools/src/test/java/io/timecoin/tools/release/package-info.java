@@ -1,4 +1,0 @@
-@NullMarked
-package io.timecoin.tools.release;
-
-import org.jspecify.annotations.NullMarked;
