@@ -35,7 +35,7 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
     /** Shows in {@code managedFields} on whose behalf the spec was changed. */
     private static final String FIELD_MANAGER = "time-console";
 
-    /** Executes or rejects the pending request, if any; returns whether it was executed. */
+    /** Executes or rejects the pending request, if any; returns whether it was executed and answered. */
     public boolean processPending(Instant now) {
         Optional<ConfigMap> requests =
                 cluster.find(ConfigMap.class, new Names(network.getMetadata().getName()).console())
@@ -48,8 +48,9 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
             String done = execute(request.get());
             new EventRecorder(client, network)
                     .emit("ConsoleRequest", "the console asked to " + done, false, now);
-            complete(requests.get(), ConsoleRequest.DONE);
-            return true;
+            // An unanswered request that changed nothing stays pending: it must not end every
+            // reconcile.
+            return complete(requests.get(), ConsoleRequest.DONE);
         } catch (RefusedException e) {
             complete(requests.get(), String.valueOf(e.getMessage()));
             return false;
@@ -150,14 +151,16 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
     }
 
     /** A console must not be able to stop a reconcile, for example by making its ConfigMap immutable. */
-    private void complete(ConfigMap requests, String outcome) {
+    private boolean complete(ConfigMap requests, String outcome) {
         try {
             client.resource(requests)
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
                             ConsoleRequest.completionPatch(requests, outcome));
+            return true;
         } catch (KubernetesClientException e) {
             LOG.info("the console's request was not answered: {}", e.getMessage());
+            return false;
         }
     }
 }

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.timecoin.console.network.NetworkChange;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.console.KubernetesConsoleBackend;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.simulation.Behaviour;
@@ -136,6 +137,36 @@ class ConsoleIT {
 
             cluster.awaitTrue(
                     "without a console", () -> cluster.find(Secret.class, NAME).isEmpty());
+        }
+    }
+
+    @Test
+    void aRequestThatCannotBeAnsweredDoesNotStopReconciles(ApiServer.Running server) {
+        try (TestCluster cluster = TestCluster.installed(server)) {
+            cluster.bootstrap(YAML.replace("  rollout:\n", "  rollout:\n    paused: false\n"));
+            cluster.awaitCondition("ConsoleAvailable", "NotReady");
+            long generation =
+                    cluster.find(TimeNetwork.class, "testnet")
+                            .orElseThrow()
+                            .getMetadata()
+                            .getGeneration();
+            cluster.client
+                    .configMaps()
+                    .inNamespace(cluster.namespace())
+                    .withName(NAME)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"immutable\":true,\"data\":{\"action\":\"resume\",\"generation\":\"%d\"}}"
+                                    .formatted(generation));
+            cluster.awaitEvents("ConsoleRequest");
+
+            cluster.client
+                    .resource(cluster.find(Secret.class, "testnet-rpc-client").orElseThrow())
+                    .delete();
+
+            cluster.awaitTrue(
+                    "recreated",
+                    () -> cluster.find(Secret.class, "testnet-rpc-client").isPresent());
         }
     }
 
