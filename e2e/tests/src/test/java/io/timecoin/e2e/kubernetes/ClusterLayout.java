@@ -28,7 +28,7 @@ enum ClusterLayout {
 
     /** The reason to skip tests when there is no provider. */
     String skipReason() {
-        return "no cluster: set %s to %s; see e2e/README.md"
+        return "no cluster: set %s to %s; see e2e/tests/README.md"
                 .formatted(VARIABLE, String.join(" or ", providers()));
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.e2e.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.e2e.CurrentRelease;
 import io.timecoin.e2e.Eventually;
@@ -29,11 +30,13 @@ class UpgradeIT {
     private static final String BLOCK_INTERVAL = "blockInterval: 5s";
 
     private final TestCluster cluster;
+    private final Path folder;
     private final TestNetwork network;
     private final Timenet timenet;
 
     UpgradeIT(TestCluster cluster, @TempDir Path folder) {
         this.cluster = cluster;
+        this.folder = folder;
         network = new TestNetwork(cluster);
         timenet = Timenet.forClusters(folder);
     }
@@ -81,10 +84,14 @@ class UpgradeIT {
         cluster.load(previous.archives());
         cluster.installOperator(previous.checkout().resolve("manifests"));
         awaitOperatorImage("time-operator:" + PreviousRelease.VERSION);
-        network.apply(
+        // Not through this version's Java types, which write fields that the previous CRD lacks.
+        Path manifest = folder.resolve("network.yaml");
+        StateFiles.writeText(
+                manifest,
                 network.yaml("Delete")
                         .replace(Images.NODE, PreviousRelease.NODE_IMAGE)
                         .replace("blockInterval: 4s", BLOCK_INTERVAL));
+        cluster.kubectl("apply", "--server-side", "-f", manifest.toString());
         network.awaitComplete();
         assertThat(nodes())
                 .allSatisfy(node -> assertThat(node.commit()).startsWith(PreviousRelease.COMMIT));

@@ -1,6 +1,8 @@
 package io.timecoin.timenet.kubernetes;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -8,6 +10,8 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.spec.RolloutSpec;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
@@ -212,8 +216,23 @@ public final class KubernetesPlatform implements Platform {
                         .build());
         // The response may still hold an unreadable field that another manager owns.
         StoredNetwork stored =
-                client().getKubernetesSerialization().convertValue(wanted, StoredNetwork.class);
+                client().getKubernetesSerialization()
+                        .convertValue(toApply(wanted), StoredNetwork.class);
         client().resource(stored).fieldManager("timenet").forceConflicts().serverSideApply();
+    }
+
+    /** Omits {@code soak} and {@code promotion} at their defaults, because the CRD of 1.1.0 refuses both fields. */
+    static JsonNode toApply(TimeNetwork network) {
+        JsonNode tree = TimeNetworkCodec.toTree(network);
+        RolloutSpec spec = network.getSpec().rollout();
+        ObjectNode rollout = tree.withObject("/spec/rollout");
+        if (spec.soak().equals(RolloutSpec.DEFAULT.soak())) {
+            rollout.remove("soak");
+        }
+        if (spec.promotion() == RolloutSpec.DEFAULT.promotion()) {
+            rollout.remove("promotion");
+        }
+        return tree;
     }
 
     @Override
