@@ -198,7 +198,7 @@ spec:
                   rule: '!has(self.join) || !has(self.allocations) || size(self.allocations)
                     == 0'
                 - fieldPath: .join
-                  message: 'the chain of a network cannot change: make another network
+                  message: 'the chain of a network cannot change: create another network
                     to join another chain'
                   rule: has(self.join) == has(oldSelf.join) && (!has(self.join) ||
                     self.join.genesisHash == oldSelf.join.genesisHash)
@@ -1329,13 +1329,12 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .volumes
-                    message: 'data, genesis, key, peers, settings and tmp are volumes
-                      of the node itself: name yours otherwise'
+                    message: 'data, genesis, key, peers, settings and tmp are reserved
+                      volume names: choose another name'
                     rule: '!has(self.volumes) || !self.volumes.exists(v, v.name in
                       [''data'', ''genesis'', ''key'', ''peers'', ''settings'', ''tmp''])'
                   - fieldPath: .initContainers
-                    message: 'node is the container of the masternode itself: name
-                      yours otherwise'
+                    message: 'node is a reserved container name: choose another name'
                     rule: '!has(self.initContainers) || !self.initContainers.exists(c,
                       c.name == ''node'')'
                 maxItems: 16
@@ -1460,8 +1459,8 @@ spec:
                 properties:
                   accepted:
                     description: IDs of the recoveries that the nodes accept. A node
-                      follows its chain past no other, and stops voting until it has
-                      reached each of these. Changing the list restarts nothing.
+                      follows no other recovery, and stops voting until it has reached
+                      each of these. Changing the list restarts nothing.
                     items:
                       maxLength: 1024
                       pattern: ^[1-9][0-9]{0,17}(-[0-9a-f]{64})+$
@@ -1470,9 +1469,9 @@ spec:
                     type: array
                   lost:
                     description: Masternodes of this network whose keys or data are
-                      lost for good, such as gold-2. Pools skip these names and do
-                      not count them in replicas. Each is removed once the chain has
-                      deregistered it.
+                      permanently lost, such as gold-2. Pools skip these names and
+                      do not count them in replicas. Each is removed once the chain
+                      has deregistered it.
                     items:
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?-[0-9]+$
@@ -1889,14 +1888,15 @@ spec:
               rule: (self.rpc.service.type == 'LoadBalancer' || !has(self.rpc.service.loadBalancerSourceRanges))
                 && (self.p2p.service.type == 'LoadBalancer' || !has(self.p2p.service.loadBalancerSourceRanges))
             - fieldPath: .rpc.service.perMasternode
-              message: 'perMasternode is for p2p.service: any masternode answers calls'
+              message: 'perMasternode is for p2p.service: any masternode can serve
+                RPC'
               rule: '!has(self.rpc.service.perMasternode) || !self.rpc.service.perMasternode'
             - fieldPath: .p2p.tls
               message: 'tls is for rpc: peers encrypt their connections with their
                 own keys'
               rule: '!has(self.p2p.tls)'
             - fieldPath: .restore.rewind
-              message: 'a chain that was joined goes on with the masternodes of others:
+              message: 'a joined chain continues with the masternodes of other owners:
                 set rewind to false'
               rule: '!has(self.restore) || !self.restore.rewind || !has(self.chain.join)'
             - fieldPath: .recovery
@@ -2041,7 +2041,7 @@ spec:
                               description: Node ID, 64 hex digits.
                               type: string
                             unseated:
-                              description: Whether it lost its seat for silence.
+                              description: Whether it lost its seat for inactivity.
                               type: boolean
                           required:
                           - nodeId
@@ -2394,8 +2394,8 @@ spec:
                     description: Why the rollout failed.
                     type: string
                   finalizedAt:
-                    description: When the nodes were last told that the rollout is
-                      complete.
+                    description: When the nodes were last notified that the rollout
+                      is complete.
                     format: date-time
                     type: string
                   from:

@@ -12,16 +12,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** docs/commands.md shows every command as its own help does; the exit codes, which all share, once for each program. */
+/** docs/commands.md shows every command as its own help does; shared exit codes and options once for each program. */
 class CommandsPageTest {
     private static final Path PAGE = Path.of("../../docs/commands.md");
     private static final String BEGIN = "<!-- commands -->\n";
     private static final int WIDTH = 110;
+
+    /** An option that this many commands describe alike is printed once. */
+    private static final int SHARED_BY = 5;
+
     private static final Set<String> EXIT_CODES =
             Set.of(
                     UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST_HEADING,
@@ -36,7 +45,7 @@ class CommandsPageTest {
                         Release.commandLine(context),
                         TimeCliCommand.commandLine(context),
                         Main.commandLine())
-                .forEach(program -> describe(program.setUsageHelpWidth(WIDTH), "##", commands));
+                .forEach(program -> describeProgram(program.setUsageHelpWidth(WIDTH), commands));
         String page = Files.readString(PAGE);
         String head = page.substring(0, page.indexOf(BEGIN) + BEGIN.length());
 
@@ -52,17 +61,70 @@ class CommandsPageTest {
                 .isEqualTo(head + commands);
     }
 
-    private static void describe(CommandLine command, String heading, StringBuilder page) {
+    private static void describeProgram(CommandLine program, StringBuilder page) {
+        List<OptionSpec> shared = sharedOptions(program);
+        describe(program, "##", shared.stream().map(CommandsPageTest::key).toList(), page);
+        if (!shared.isEmpty()) {
+            page.append("\n### Shared options of %s\n\n".formatted(program.getCommandName()))
+                    .append("A command takes those that its usage line names.\n\n```\n")
+                    .append(
+                            program.setColorScheme(Help.defaultColorScheme(Ansi.OFF))
+                                    .getHelp()
+                                    .optionListExcludingGroups(shared)
+                                    .stripTrailing())
+                    .append("\n```\n");
+        }
+    }
+
+    private static List<OptionSpec> sharedOptions(CommandLine program) {
+        return options(program)
+                .collect(
+                        Collectors.groupingBy(
+                                CommandsPageTest::key, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(alike -> alike.size() >= SHARED_BY)
+                .map(List::getFirst)
+                .toList();
+    }
+
+    private static Stream<OptionSpec> options(CommandLine command) {
+        return Stream.concat(
+                command.getCommandSpec().options().stream()
+                        .filter(option -> !option.hidden() && option.group() == null),
+                command.getSubcommands().values().stream()
+                        .distinct()
+                        .flatMap(CommandsPageTest::options));
+    }
+
+    private static String key(OptionSpec option) {
+        return option.longestName() + " " + List.of(option.description());
+    }
+
+    private static void describe(
+            CommandLine command, String heading, List<String> shared, StringBuilder page) {
         if (command.getCommandSpec().usageMessage().hidden()) {
             return;
         }
+        command.getHelpSectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_OPTION_LIST,
+                        help ->
+                                help.optionListExcludingGroups(
+                                        help.commandSpec().options().stream()
+                                                .filter(option ->
+                                                        !option.hidden()
+                                                                && option.group() == null
+                                                                && !shared.contains(key(option)))
+                                                .toList()));
         page.append("\n%s %s\n\n".formatted(heading, command.getCommandSpec().qualifiedName()))
                 .append("```\n")
                 .append(command.getUsageMessage(Ansi.OFF).strip())
                 .append("\n```\n");
         command.getSubcommands().values().stream()
                 .distinct()
-                .forEach(below -> describe(withoutExitCodesOf(command, below), "###", page));
+                .forEach(
+                        below -> describe(withoutExitCodesOf(command, below), "###", shared, page));
     }
 
     private static CommandLine withoutExitCodesOf(CommandLine above, CommandLine command) {
