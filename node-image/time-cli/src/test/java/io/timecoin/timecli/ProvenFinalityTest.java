@@ -179,7 +179,7 @@ class ProvenFinalityTest {
         assertThat(run()).isZero();
         node.answer("getmembershipchanges", "[2]");
         assertThat(run()).isEqualTo(1);
-        assertThat(text()).contains("final: certificate 3/4 holds", "masternode set: block 2:");
+        assertThat(text()).contains("final: certificate 3/4 is valid", "masternode set: block 2:");
     }
 
     private int run() {

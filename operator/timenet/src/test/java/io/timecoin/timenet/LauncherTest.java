@@ -227,7 +227,7 @@ class LauncherTest {
         launch("jdk 25", "ls");
 
         assertThat(takeCalls())
-                .as("the rehearsal and the command")
+                .as("the training runs of timenet and time-cli, and the command")
                 .filteredOn(
                         Set.of(
                                         "java -Djava.library.path="
@@ -235,7 +235,7 @@ class LauncherTest {
                                         "java -Dcom.amazon.corretto.crypto.provider.useExternalLib=true",
                                         "java -XX:-AOTAdapterCaching")
                                 ::contains)
-                .hasSize(6);
+                .hasSize(9);
     }
 
     @Test

@@ -108,8 +108,8 @@ class ReadinessTest {
                 .isEqualTo(
                         new Readiness(
                                 true,
-                                "caught up with its peers and follows the chain: its key is no"
-                                        + " masternode's"));
+                                "caught up with its peers and follows the chain: its key is not"
+                                        + " registered as a masternode"));
     }
 
     @Test

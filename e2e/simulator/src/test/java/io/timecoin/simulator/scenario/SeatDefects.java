@@ -58,7 +58,7 @@ public final class SeatDefects {
                             "sends heartbeats and is deregistered"),
                     new Defect(
                             "stopped before the handover",
-                            "operator.rollout.network.Handover",
+                            "operator.rollout.network.HandoverProgress",
                             "isComplete",
                             new Defect.Returns(true),
                             Scenario.ONE_DOWN_ONE_LEAVING,

@@ -152,7 +152,7 @@ public final class TestNode {
         connect(nodes, List.of());
     }
 
-    /** @param others entries for peers that are no nodes of the test */
+    /** Makes the nodes peers of each other and of {@code others}, which are not test nodes. */
     public static void connect(List<TestNode> nodes, List<String> others) throws IOException {
         String list =
                 Stream.concat(
@@ -229,7 +229,7 @@ public final class TestNode {
         return file("node.yaml");
     }
 
-    /** @param flags settings over those of the file */
+    /** Reads the configuration; {@code flags} override the file. */
     public NodeSetup setup(Map<String, String> flags) throws Exception {
         NodeConfig config = ConfigReader.read(configFile(), Map.of(), flags);
         GenesisBootstrap.ensure(config, LoopClock.system());
@@ -240,7 +240,7 @@ public final class TestNode {
         start(Map.of());
     }
 
-    /** @param flags settings over those of the file */
+    /** Starts the node; {@code flags} override the configuration file. */
     public void start(Map<String, String> flags) throws Exception {
         NodeRunner node = NodeRunner.start(setup(flags), LoopClock.system());
         running = Optional.of(node);
