@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Benchmarks rollouts in waves against one by one, and the operator when running on a cluster. */
+/** Compares parallel rollouts with one-by-one rollouts. On a cluster, it also measures the operator's resource use. */
 @Command(
         name = "rollout",
         description = {

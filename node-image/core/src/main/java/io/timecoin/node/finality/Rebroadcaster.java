@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Periodically rebroadcasts pending transactions and their certificates, and finds the ones that have expired. */
+/**
+ * Periodically rebroadcasts pending transactions and their finality certificates (the approvals of a quorum), and finds
+ * the transactions that have expired.
+ */
 final class Rebroadcaster {
     /** Delay before an approval is resent; the block that contains its transaction may arrive in the meantime. */
     private static final Duration RESEND_AFTER = Duration.ofSeconds(4);

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Trains one AOT cache for all images with the same jars, native libraries, JVM and flags. Images that differ only in
- * tag and settings share it through hard links.
+ * Builds the JVM's ahead-of-time (AOT) cache, which makes a node start faster, by running the node once. Images with
+ * the same jars, native libraries, JVM and flags share one cache through hard links.
  *
- * @param folder holds the most recently trained cache
+ * @param folder holds the most recently built cache
  */
 public record TrainedCaches(Path folder, Training training) implements Training {
     @Override

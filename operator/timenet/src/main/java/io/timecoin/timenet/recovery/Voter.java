@@ -4,7 +4,7 @@ import io.timecoin.node.crypto.NodeId;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** A masternode with a seat, as the owner's nodes see it. */
+/** A voting masternode, as reported by the nodes that this recovery can query. */
 record Voter(NodeId id, String name, Reachability reach) {
 
     /** The number of hex digits in an abbreviated node ID. */

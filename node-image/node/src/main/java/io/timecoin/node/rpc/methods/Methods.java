@@ -9,7 +9,11 @@ import java.util.stream.Stream;
 public final class Methods {
     private Methods() {}
 
-    /** @param served selects the enabled methods by name; {@code rpc.discover} lists only those */
+    /**
+     * Returns the methods that query the given node.
+     *
+     * @param served selects the enabled methods by name; {@code rpc.discover} lists only those
+     */
     public static List<Method> of(NodeQuery node, Predicate<String> served) {
         return Stream.of(
                         ChainMethods.of(node),

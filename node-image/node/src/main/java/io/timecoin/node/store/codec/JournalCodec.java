@@ -10,7 +10,10 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import java.util.List;
 
-/** Encodes and decodes a journal row: a list of entries, each preceded by a type byte. */
+/**
+ * Encodes the journal of pending payments: their locks, approvals and certificates. A row is a list of entries, each
+ * preceded by a type byte.
+ */
 public final class JournalCodec {
     private static final int LOCKED = 0;
     private static final int CONTESTED = 1;

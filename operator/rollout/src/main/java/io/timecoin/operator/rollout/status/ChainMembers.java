@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the voters of all owners in {@code status.chain}. */
+/** Lists all voting masternodes of the chain in {@code status.chain}, including those that other organizations run. */
 final class ChainMembers {
     /** Larger chains list only the voters with a problem, so that the status stays readable and small. */
     private static final int FULL_LIST_LIMIT = 60;
