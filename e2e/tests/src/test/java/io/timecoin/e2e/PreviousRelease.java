@@ -24,6 +24,21 @@ public record PreviousRelease(Path folder) {
     /** As its programs report it. */
     public static final String COMMIT = "0f7cba31";
 
+    /** The files of its checkout that its archive ships, besides Java and native libraries. */
+    static final List<String> PRODUCT =
+            List.of(
+                    "timenet",
+                    "time-cli",
+                    "time-node",
+                    "cli/target/lib",
+                    "tools/target/time-tools.jar",
+                    "node-image/node/target/time-node.jar",
+                    "node-image/node/target/jvm.options",
+                    "node-image/node/target/lib",
+                    "crds/kustomization.yaml",
+                    "crds/timenetworks.time-coin.io.yaml",
+                    "manifests");
+
     /** Builds it if it is not cached. Skips the test in a shallow clone that lacks the commit. */
     public static synchronized PreviousRelease require() {
         assumeFalse(

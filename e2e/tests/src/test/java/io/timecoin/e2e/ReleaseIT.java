@@ -167,7 +167,7 @@ class ReleaseIT {
         }
     }
 
-    /** The programs of the previous release in this archive's layout: its own archive would take minutes more to build. */
+    /** The programs of the previous release with this archive's Java runtime: its own archive would take minutes more to build. */
     private static Path earlierArchive(Path current, Path home) throws IOException {
         Path previous = PreviousRelease.require().checkout();
         Path earlier = home.resolve("time-" + PreviousRelease.VERSION);
@@ -175,6 +175,9 @@ class ReleaseIT {
         Path root = earlier.resolve("lib/time-coin");
         for (String part : Distribution.PRODUCT) {
             Command.run("rm", "-r", root.resolve(part).toString());
+        }
+        for (String part : PreviousRelease.PRODUCT) {
+            Files.createDirectories(root.resolve(part).getParent());
             Command.run(
                     "cp", "-R", previous.resolve(part).toString(), root.resolve(part).toString());
         }
