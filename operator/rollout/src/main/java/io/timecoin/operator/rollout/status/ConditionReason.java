@@ -1,7 +1,11 @@
 package io.timecoin.operator.rollout.status;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Lists the reasons of the TimeNetwork conditions. */
-enum ConditionReason {
+public enum ConditionReason {
     /** Nothing is wrong. */
     AS_EXPECTED("AsExpected"),
     /** The state is unknown, because masternodes do not respond. */
@@ -75,7 +79,43 @@ enum ConditionReason {
     /** The chain cannot continue without the masternodes that would leave. */
     LEAVE_REFUSED("LeaveRefused"),
     /** The admission rule of the genesis does not let such a masternode join or leave. */
-    ADMISSION_CLOSED("AdmissionClosed");
+    ADMISSION_CLOSED("AdmissionClosed"),
+    /** The local supervisor failed to observe the masternodes. */
+    NOT_OBSERVED("NotObserved"),
+    /** Nothing updates the status any more, so a client discarded its health data. */
+    DOWN("Down"),
+    /** The volumes of a new network are being restored from a backup. */
+    RESTORING("Restoring"),
+    /** Volumes are being expanded. */
+    VOLUMES_GROWING("VolumesGrowing"),
+    /** A volume cannot be expanded. */
+    VOLUME_GROWTH_REFUSED("VolumeGrowthRefused"),
+    /** A masternode's volume was lost or replaced. */
+    VOLUME_LOST("VolumeLost"),
+    /** The API server refuses the change that {@code storage.reclaim} needs. */
+    RECLAIM_REFUSED("ReclaimRefused"),
+    /** A pool's {@code env} has variables that the operator sets itself. */
+    VARIABLE_IGNORED("VariableIgnored"),
+    /** No backup has completed yet. */
+    NO_BACKUP_YET("NoBackupYet"),
+    /** The last backup Job failed. */
+    BACKUP_FAILED("BackupFailed"),
+    /** A backup is late: its Job hangs, or was never created. */
+    BACKUP_OVERDUE("BackupOverdue"),
+    /** The PersistentVolumeClaim for the backups does not exist. */
+    CLAIM_MISSING("ClaimMissing"),
+    /** The operator cannot read its own image, which the console runs. */
+    IMAGE_UNKNOWN("ImageUnknown"),
+    /** The console's Pod is not ready. */
+    NOT_READY("NotReady"),
+    /** The Secret with the funding key is gone. */
+    FUNDING_SECRET_MISSING("FundingSecretMissing"),
+    /** Some Pods have no host yet. */
+    PODS_UNSCHEDULED("PodsUnscheduled"),
+    /** One host holds more masternodes than the quorum can tolerate losing. */
+    HOST_HOLDS_TOO_MANY("HostHoldsTooMany"),
+    /** One zone holds more masternodes than the quorum can tolerate losing. */
+    ZONE_HOLDS_TOO_MANY("ZoneHoldsTooMany");
 
     private final String text;
 
@@ -83,7 +123,17 @@ enum ConditionReason {
         this.text = text;
     }
 
-    String text() {
+    /** Returns the condition's reason; empty if only a newer operator knows it. */
+    public static Optional<ConditionReason> of(Condition condition) {
+        return Stream.of(values()).filter(reason -> reason.matches(condition)).findFirst();
+    }
+
+    public String text() {
         return text;
+    }
+
+    /** Whether the condition has this reason. */
+    public boolean matches(Condition condition) {
+        return text.equals(condition.getReason());
     }
 }

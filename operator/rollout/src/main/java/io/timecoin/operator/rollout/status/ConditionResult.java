@@ -23,6 +23,22 @@ public record ConditionResult(String type, String status, String reason, String 
         this(type, holds ? "True" : "False", reason, message);
     }
 
+    /** Returns a condition that is True. */
+    public static ConditionResult yes(ConditionType type, ConditionReason reason, String message) {
+        return new ConditionResult(type.text(), true, reason.text(), message);
+    }
+
+    /** Returns a condition that is False. */
+    public static ConditionResult no(ConditionType type, ConditionReason reason, String message) {
+        return new ConditionResult(type.text(), false, reason.text(), message);
+    }
+
+    /** Returns a condition that is Unknown. */
+    public static ConditionResult unknown(
+            ConditionType type, ConditionReason reason, String message) {
+        return new ConditionResult(type.text(), "Unknown", reason.text(), message);
+    }
+
     /** Returns the stored condition of this type. */
     private Optional<Condition> storedIn(TimeNetworkStatus previous) {
         return previous.conditions().stream()

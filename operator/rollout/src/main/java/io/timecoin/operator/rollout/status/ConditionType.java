@@ -1,7 +1,12 @@
 package io.timecoin.operator.rollout.status;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Lists the TimeNetwork conditions, in the order of the status. */
-enum ConditionType {
+public enum ConditionType {
     /** Enough masternodes are live for blocks to be decided. */
     READY("Ready"),
     /** Every pair of masternodes holds exactly one connection. */
@@ -23,7 +28,23 @@ enum ConditionType {
     /** The masternodes in {@code spec.hibernate} are hibernated; present only while it lists any. */
     HIBERNATED("Hibernated"),
     /** Manual action is needed. */
-    DEGRADED("Degraded");
+    DEGRADED("Degraded"),
+    /** Every volume holds its masternode's data, and has the size and reclaim policy of the spec. */
+    VOLUMES_MATCH("VolumesMatch"),
+    /** Present only while a pool's {@code env} has variables that are ignored. */
+    VARIABLES_APPLIED("VariablesApplied"),
+    /** The last scheduled backup completed in time; only with {@code spec.backup}. */
+    BACKED_UP("BackedUp"),
+    /** The console's Pod is ready; only while the console is enabled. */
+    CONSOLE_AVAILABLE("ConsoleAvailable"),
+    /** Present only while the Secret with the funding key is missing. */
+    FUNDING_KEY_AVAILABLE("FundingKeyAvailable"),
+    /** The quorum survives the loss of any one host or zone. */
+    MASTERNODES_SPREAD("MasternodesSpread"),
+    /** Work is in progress; a summary for kstatus. */
+    RECONCILING("Reconciling"),
+    /** Work cannot continue without manual action; a summary for kstatus. */
+    STALLED("Stalled");
 
     private final String text;
 
@@ -31,7 +52,27 @@ enum ConditionType {
         this.text = text;
     }
 
-    String text() {
+    /** Returns the condition's type; empty if only a newer operator knows it. */
+    public static Optional<ConditionType> of(Condition condition) {
+        return Stream.of(values()).filter(type -> type.matches(condition)).findFirst();
+    }
+
+    public String text() {
         return text;
+    }
+
+    /** Whether the condition has this type. */
+    public boolean matches(Condition condition) {
+        return text.equals(condition.getType());
+    }
+
+    /** Returns the status's condition of this type. */
+    public Optional<Condition> findIn(TimeNetworkStatus status) {
+        return status.conditions().stream().filter(this::matches).findFirst();
+    }
+
+    /** Whether the status has this condition, and it is True. */
+    public boolean isTrueIn(TimeNetworkStatus status) {
+        return findIn(status).filter(ConditionStatus.TRUE::matches).isPresent();
     }
 }
