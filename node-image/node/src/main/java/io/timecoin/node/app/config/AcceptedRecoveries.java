@@ -2,23 +2,20 @@ package io.timecoin.node.app.config;
 
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.settings.RecoveryList;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tracks the recoveries that the node's owner accepts: from the setting and from a file beside the peers file. */
 public final class AcceptedRecoveries {
 
     private static final Logger LOG = LoggerFactory.getLogger("recovery");
-
-    /** Short compared with the minute that a kubelet may take to update a mounted ConfigMap. */
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** Twice the size of the longest list that a TimeNetwork can hold. */
     private static final int MAX_FILE_BYTES = 128 * 1_024;
@@ -40,35 +37,8 @@ public final class AcceptedRecoveries {
         return current;
     }
 
-    /** Starts a thread that reports each change of the list until it is interrupted. */
-    public Thread watch(Consumer<List<RecoveryId>> changed) {
-        return Thread.ofVirtual().name("recoveries-file").start(() -> poll(changed));
-    }
-
-    private void poll(Consumer<List<RecoveryId>> changed) {
-        String problem = "";
-        try {
-            while (config.peers() instanceof NodeConfig.Peers.InFile) {
-                Thread.sleep(POLL_INTERVAL);
-                try {
-                    reload().ifPresent(changed);
-                    problem = "";
-                } catch (ConfigException e) {
-                    if (!problem.equals(e.getMessage())) {
-                        problem = String.valueOf(e.getMessage());
-                        LOG.warn(
-                                "the previous list of accepted recoveries stays in use: {}",
-                                problem);
-                    }
-                }
-            }
-        } catch (InterruptedException stopped) {
-            // The node is shutting down.
-        }
-    }
-
     /** Reads the list again, and returns it if it has changed. */
-    Optional<List<RecoveryId>> reload() throws ConfigException {
+    public Optional<List<RecoveryId>> reload() throws ConfigException {
         List<RecoveryId> loaded = load();
         if (loaded.equals(current)) {
             return Optional.empty();

@@ -1,7 +1,9 @@
 package io.timecoin.node.app.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.node.crypto.NodeId;
+
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -15,28 +17,13 @@ public final class EndorsementsFile {
     /** The default file name, which lets a platform write the file without a setting that older nodes reject. */
     static final String NAME = "endorsed.yaml";
 
-    private final Path path;
-    private FileVersion seen = FileVersion.MISSING;
+    private EndorsementsFile() {}
 
-    public EndorsementsFile(Path path) {
-        this.path = path;
+    public static WatchedFile<Set<NodeId>> at(Path path) {
+        return new WatchedFile<>(path, EndorsementsFile::read, Optional.of(Set.of()));
     }
 
-    /**
-     * Returns the list if the file has changed since the last call.
-     *
-     * @throws ConfigException if the file is invalid or unreadable; thrown once for each version of the file
-     */
-    public Optional<Set<NodeId>> readIfChanged() throws ConfigException {
-        FileVersion version = FileVersion.of(path);
-        if (version.equals(seen)) {
-            return Optional.empty();
-        }
-        seen = version;
-        return Optional.of(version.equals(FileVersion.MISSING) ? Set.of() : read());
-    }
-
-    private Set<NodeId> read() throws ConfigException {
+    private static Set<NodeId> read(Path path) throws ConfigException {
         JsonNode list = YamlFile.read(path);
         if (!list.isArray() && !list.isMissingNode() && !list.isNull()) {
             throw new ConfigException(path + ": must be a list of {id, name}");

@@ -4,26 +4,24 @@ import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.rpc.http.ClientAccess;
 import io.timecoin.node.rpc.tls.ServerCertificate;
 import io.timecoin.node.store.error.FileErrors;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Holds the RPC port's client tokens and TLS certificate, and reloads them when their files change. */
 public final class RpcCredentials {
     private static final Logger LOG = LoggerFactory.getLogger("rpc");
-
-    /** Short compared with the minute that a kubelet may take to update a mounted Secret. */
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** Enough for a chain of ten RSA certificates. */
     private static final int MAX_FILE_BYTES = 64 * 1_024;
@@ -72,24 +70,8 @@ public final class RpcCredentials {
         return certificate;
     }
 
-    /** Starts a thread that reloads the files until it is interrupted. */
-    public Thread watch() {
-        return Thread.ofVirtual().name("rpc-credentials").start(this::poll);
-    }
-
-    private void poll() {
-        try {
-            while (config.clientTokenDir().isPresent() || config.tls().isPresent()) {
-                Thread.sleep(POLL_INTERVAL);
-                reload();
-            }
-        } catch (InterruptedException stopped) {
-            // The node is shutting down.
-        }
-    }
-
     /** Reloads the files. An unusable certificate, such as a half-renewed one, leaves the previous one in use. */
-    synchronized void reload() {
+    public synchronized void reload() {
         Instant now = Instant.now();
         List<String> found = new ArrayList<>();
         config.clientTokenDir().ifPresent(folder -> loadTokens(folder, found));

@@ -5,6 +5,7 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.log.NodeLog;
 import io.timecoin.node.metrics.NodeMetrics;
 import io.timecoin.node.rpc.NotificationPublisher;
+
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
  * on the event loop, so it must not block.
  */
 record ActionPerformer(
-        NetworkActionPerformer sockets,
+        PeerGateway sockets,
         NodeLog log,
         NodeMetrics metrics,
         NotificationPublisher notices,

@@ -7,21 +7,20 @@ import io.timecoin.node.app.config.SetupFiles;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.GenesisDiscovery;
 import io.timecoin.node.core.event.NodeAction;
-import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.log.NodeLog;
 import io.timecoin.node.net.NetworkSettings;
-import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.LocalNode;
-import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.rpc.RpcServer;
 import io.timecoin.node.store.error.FileErrors;
 import io.timecoin.node.wire.Capability;
-import java.io.IOException;
-import java.util.List;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.List;
 
 /** Fetches the genesis from peers before the first start of a node that knows only its hash. */
 public final class GenesisBootstrap {
@@ -64,11 +63,11 @@ public final class GenesisBootstrap {
                             "asking the peers for the genesis " + wanted);
             open.onClose(rpc::close);
             PeerGateway gateway =
-                    new PeerGateway(NetworkSettings.defaults(config.p2pListen().toSocket()));
+                    new PeerGateway(
+                            NetworkSettings.defaults(config.p2pListen().toSocket()),
+                            config.p2pEncryption());
             open.onClose(gateway.network()::shutdown);
-            if (config.p2pEncryption() != Encryption.OFF) {
-                gateway.network().prepareEncryption();
-            }
+
             LocalNode local =
                     new LocalNode(
                             files.signer(),
@@ -81,17 +80,13 @@ public final class GenesisBootstrap {
                             config.p2pAdvertise());
             GenesisDiscovery search =
                     new GenesisDiscovery(config.peerSettings(), local, files.signatures());
-            gateway.inbox().add(new NodeEvent.Peers(new PeerEvent.PeersConfigured(files.peers())));
-            files.peersFile()
-                    .map(file -> PeersWatcher.start(file, gateway.inbox()))
-                    .ifPresent(watch -> open.onClose(watch::close));
-            NetworkActionPerformer sockets = new NetworkActionPerformer(gateway.network());
+            gateway.configurePeers(files.peers(), files.peersFile(), new FileWatcher(open));
             NodeLog log = new NodeLog(clock::now);
             new EventLoop(
                             search::step,
                             _ -> {},
                             acts -> {
-                                sockets.perform(acts);
+                                gateway.perform(acts);
                                 acts.forEach(act -> report(act, log));
                             },
                             gateway.inbox(),

@@ -28,9 +28,7 @@ import io.timecoin.node.metrics.RuntimeMetrics;
 import io.timecoin.node.metrics.SocketMetrics;
 import io.timecoin.node.net.NetworkSettings;
 import io.timecoin.node.net.PeerNetwork;
-import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.LocalNode;
-import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.rpc.Cookie;
 import io.timecoin.node.rpc.NotificationPublisher;
 import io.timecoin.node.rpc.RpcServer;
@@ -47,6 +45,10 @@ import io.timecoin.node.store.StoredState;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.wire.Capability;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,6 +61,9 @@ import java.util.stream.Stream;
 
 /** Wires together a running node: the store, peer sockets, the RPC server and the state machine. */
 public final class Node implements AutoCloseable {
+    private static final Logger CHAIN_LOG = LoggerFactory.getLogger("chain");
+    private static final Logger RECOVERY_LOG = LoggerFactory.getLogger("recovery");
+
     private final CloseStack open;
     private final EventLoop loop;
     private final NodeQueries queries;
@@ -105,11 +110,9 @@ public final class Node implements AutoCloseable {
         Housekeeping housekeeping = Housekeeping.start(store, config.keepBlocks());
         open.onClose(housekeeping::close);
         NetworkSettings sockets = NetworkSettings.defaults(config.p2pListen().toSocket());
-        PeerGateway gateway = new PeerGateway(sockets);
+        PeerGateway gateway = new PeerGateway(sockets, config.p2pEncryption());
         open.onClose(gateway.network()::shutdown);
-        if (config.p2pEncryption() != Encryption.OFF) {
-            gateway.network().prepareEncryption();
-        }
+
         InetSocketAddress p2pAddress = listen(gateway.network());
 
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -143,7 +146,7 @@ public final class Node implements AutoCloseable {
                         timed.timeSteps(core(core, metrics)),
                         timed.timeWrites(store::write),
                         new ActionPerformer(
-                                new NetworkActionPerformer(gateway.network()),
+                                gateway,
                                 new NodeLog(clock::now),
                                 metrics,
                                 new NotificationPublisher(
@@ -159,21 +162,12 @@ public final class Node implements AutoCloseable {
                                         Runtime.getRuntime().maxMemory())),
                         gateway.inbox(),
                         clock);
-        gateway.inbox().add(new NodeEvent.Peers(new PeerEvent.PeersConfigured(setup.peers())));
+
         store.finalVersion()
                 .map(version -> new NodeEvent.RolloutKnown(version.equals(config.version())))
                 .ifPresent(gateway.inbox()::add);
-        setup.peersFile()
-                .map(file -> PeersWatcher.start(file, gateway.inbox()))
-                .ifPresent(watch -> open.onClose(watch::close));
+        watchFiles(setup, gateway, new FileWatcher(open));
 
-        EndorsementsFile endorsements = new EndorsementsFile(config.endorsementsFile());
-        open.onClose(EndorsementsWatcher.start(endorsements, gateway.inbox())::interrupt);
-        open.onClose(
-                setup.recoveries()
-                                .watch(ids ->
-                                        gateway.inbox().add(new NodeEvent.RecoveriesAccepted(ids)))
-                        ::interrupt);
         NodeQueries queries =
                 new NodeQueries(
                         setup,
@@ -193,9 +187,31 @@ public final class Node implements AutoCloseable {
                         feed,
                         registry);
         open.onClose(rpc::close);
-        open.onClose(setup.rpcCredentials().watch()::interrupt);
+
         StartupLog.write(setup, p2pAddress, rpc.address());
         return new Node(open, loop, queries, p2pAddress, rpc);
+    }
+
+    private static void watchFiles(NodeSetup setup, PeerGateway gateway, FileWatcher watcher) {
+        Inbox inbox = gateway.inbox();
+        gateway.configurePeers(setup.peers(), setup.peersFile(), watcher);
+        watcher.watch(
+                "endorsements",
+                CHAIN_LOG,
+                EndorsementsFile.at(setup.config().endorsementsFile())::readIfChanged,
+                endorsed -> {
+                    CHAIN_LOG
+                            .atInfo()
+                            .addKeyValue("masternodes", endorsed.size())
+                            .log("the list of endorsements has changed");
+                    inbox.add(new NodeEvent.Endorsed(endorsed));
+                });
+        watcher.watch(
+                "recoveries",
+                RECOVERY_LOG,
+                setup.recoveries()::reload,
+                ids -> inbox.add(new NodeEvent.RecoveriesAccepted(ids)));
+        watcher.poll("rpc-credentials", setup.rpcCredentials()::reload);
     }
 
     private static EventLoop.StateMachine core(NodeCore core, NodeMetrics metrics) {

@@ -1,26 +1,45 @@
 package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.address.PeerAddress;
+import io.timecoin.node.app.config.PeersFile;
+import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.net.NetworkSettings;
 import io.timecoin.node.net.PeerNetwork;
 import io.timecoin.node.net.PeerNetworkListener;
+import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
+import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.codec.MessageCodec;
 
-/** Forwards socket events to the event loop's inbox, and pauses socket reads when the inbox fills up. */
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Connects the peer sockets to the event loop: queues their events in its inbox, pauses reads when the inbox fills up,
+ * and performs the core's socket actions.
+ */
 final class PeerGateway implements PeerNetworkListener {
+    private static final Logger LOG = LoggerFactory.getLogger("peers");
+
     private final PeerNetwork network;
     private final Inbox inbox;
 
-    PeerGateway(NetworkSettings settings) {
+    PeerGateway(NetworkSettings settings, Encryption encryption) {
         network = new PeerNetwork(settings, new MessageCodec(), this);
         inbox = new Inbox(network::pauseReading, network::resumeReading);
+        if (encryption != Encryption.OFF) {
+            network.prepareEncryption();
+        }
     }
 
     PeerNetwork network() {
@@ -29,6 +48,56 @@ final class PeerGateway implements PeerNetworkListener {
 
     Inbox inbox() {
         return inbox;
+    }
+
+    /** Queues the initial peer list, and then each change of its file. */
+    void configurePeers(
+            List<ConfiguredPeer> initial, Optional<PeersFile> file, FileWatcher watcher) {
+        add(new PeerEvent.PeersConfigured(initial));
+        if (file.isPresent()) {
+            watcher.watch("peers", LOG, file.get()::readIfChanged, this::peersChanged);
+            watcher.watch(
+                    "advertised",
+                    LOG,
+                    file.get().advertised()::readIfChanged,
+                    this::advertisedChanged);
+        }
+    }
+
+    private void peersChanged(List<ConfiguredPeer> peers) {
+        LOG.atInfo().addKeyValue("peers", peers.size()).log("the list of peers has changed");
+        add(new PeerEvent.PeersConfigured(peers));
+    }
+
+    private void advertisedChanged(List<ConfiguredPeer> nodes) {
+        LOG.atInfo()
+                .addKeyValue("addresses", nodes.size())
+                .log("the advertised addresses have changed");
+        add(new PeerEvent.Advertised(nodes));
+    }
+
+    /** Performs the socket effects among the actions in order, without blocking. */
+    void perform(List<NodeAction> acts) {
+        List<NodeAction.NetworkAction> own = new ArrayList<>();
+        for (NodeAction act : acts) {
+            if (act instanceof NodeAction.NetworkAction onSockets) {
+                own.add(onSockets);
+            }
+        }
+        if (!own.isEmpty()) {
+            network.batch(() -> own.forEach(this::perform));
+        }
+    }
+
+    private void perform(NodeAction.NetworkAction act) {
+        switch (act) {
+            case NodeAction.Send(var to, var message) -> network.sendAll(to, message);
+            case NodeAction.Dial(var address) -> network.dial(address);
+            case NodeAction.Encrypt(var connection, var last) -> network.encrypt(connection, last);
+            case NodeAction.HandshakeDone(var connection, int lineBytes, var encoding) ->
+                    network.handshakeDone(connection, lineBytes, encoding);
+            case NodeAction.Close(var connection, _, _) -> network.close(connection);
+        }
     }
 
     @Override

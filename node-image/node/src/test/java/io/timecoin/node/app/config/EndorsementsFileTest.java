@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.node.crypto.NodeId;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Set;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 
 class EndorsementsFileTest {
     private static final String ID = "01".repeat(32);
@@ -21,7 +23,7 @@ class EndorsementsFileTest {
     @Test
     void theListFollowsTheFileAndIsEmptyWithoutIt() throws Exception {
         Path path = directory.resolve(EndorsementsFile.NAME);
-        EndorsementsFile file = new EndorsementsFile(path);
+        WatchedFile<Set<NodeId>> file = EndorsementsFile.at(path);
         assertThat(file.readIfChanged()).isEmpty();
 
         Files.writeString(path, "- id: " + ID + "\n  name: guest-0\n");
@@ -59,7 +61,7 @@ class EndorsementsFileTest {
             })
     void aBadFileIsReportedOnce(String text, String problem) throws Exception {
         Path path = Files.writeString(directory.resolve(EndorsementsFile.NAME), text);
-        EndorsementsFile file = new EndorsementsFile(path);
+        WatchedFile<Set<NodeId>> file = EndorsementsFile.at(path);
 
         assertThatThrownBy(file::readIfChanged).hasMessageContainingAll(path.toString(), problem);
         assertThat(file.readIfChanged()).isEmpty();
