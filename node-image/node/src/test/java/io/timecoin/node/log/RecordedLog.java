@@ -5,17 +5,19 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import java.util.List;
+
 import org.slf4j.LoggerFactory;
 
+import java.util.List;
+
 /** Catches the lines of one logger as a person would read them, without their times. */
-final class RecordedLog implements AutoCloseable {
+public final class RecordedLog implements AutoCloseable {
     private final Logger logger;
     private final Level levelBefore;
     private final ListAppender<ILoggingEvent> events = new ListAppender<>();
     private final TextLayout layout = new TextLayout();
 
-    RecordedLog(String name) {
+    public RecordedLog(String name) {
         LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
         logger = logs.getLogger(name);
         levelBefore = logger.getEffectiveLevel();
@@ -25,7 +27,7 @@ final class RecordedLog implements AutoCloseable {
         logger.setAdditive(false);
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return events.list.stream()
                 .map(layout::doLayout)
                 .map(line -> line.substring(line.indexOf(' ') + 1).strip())

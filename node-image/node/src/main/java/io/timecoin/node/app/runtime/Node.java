@@ -188,7 +188,7 @@ public final class Node implements AutoCloseable {
                         registry);
         open.onClose(rpc::close);
 
-        StartupLog.write(setup, p2pAddress, rpc.address());
+        StartupLog.write(setup, chain.membership(), p2pAddress, rpc.address());
         return new Node(open, loop, queries, p2pAddress, rpc);
     }
 

@@ -1,16 +1,20 @@
 package io.timecoin.node.app.runtime;
 
 import ch.qos.logback.classic.Level;
+
 import io.timecoin.node.app.config.ListenAddress;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.log.LogConfigurator;
+import io.timecoin.node.masternode.Membership;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes the startup log lines: the node's identity, its addresses, and warnings about its setup. */
 public final class StartupLog {
@@ -27,7 +31,9 @@ public final class StartupLog {
         }
     }
 
-    static void write(NodeSetup setup, InetSocketAddress p2p, InetSocketAddress rpc) {
+    /** @param membership the masternodes after the stored head */
+    static void write(
+            NodeSetup setup, Membership membership, InetSocketAddress p2p, InetSocketAddress rpc) {
         NodeConfig config = setup.config();
         NodeId id = NodeId.of(setup.signer().publicKey());
         LOG.atInfo()
@@ -58,11 +64,11 @@ public final class StartupLog {
                                         "this node prunes old blocks: if all nodes do, a new"
                                                 + " node can only start from a backup or snapshot;"
                                                 + " keep at least one node unpruned"));
-        if (!setup.genesis().memberSet().contains(setup.signer().publicKey())) {
+        if (!membership.registered().contains(setup.signer().publicKey())) {
             LOG.atWarn()
                     .addKeyValue("publicKey", setup.signer().publicKey())
                     .log(
-                            "this key is not in the genesis: the node only follows the chain unless the key is registered");
+                            "this key is not a masternode in the stored chain: the node only follows the chain until the key is registered");
         }
     }
 
