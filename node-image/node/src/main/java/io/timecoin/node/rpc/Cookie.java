@@ -2,6 +2,7 @@ package io.timecoin.node.rpc;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.rpc.http.BearerToken;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,50 +31,29 @@ public final class Cookie {
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    private final Path file;
-    private final String secret;
-
-    private Cookie(Path file, String secret) {
-        this.file = file;
-        this.secret = secret;
-    }
+    private Cookie() {}
 
     /**
-     * Writes a new secret, replacing that of an earlier start.
+     * Writes a new secret, replacing that of an earlier start, and returns it.
      *
      * @throws IOException if the file cannot be written; the message names it
      */
-    public static Cookie create(Path dataDir) throws IOException {
+    public static BearerToken create(Path dataDir) throws IOException {
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
         String secret = Bytes.of(random).toHex();
         write(dataDir, BITCOIN_FILE_NAME, BITCOIN_USER + secret);
-        return new Cookie(write(dataDir, FILE_NAME, secret + "\n"), secret);
+        write(dataDir, FILE_NAME, secret + "\n");
+        return new BearerToken(secret);
     }
 
-    private static Path write(Path folder, String name, String text) throws IOException {
+    private static void write(Path folder, String name, String text) throws IOException {
         Path fresh = Files.createTempFile(folder, FILE_NAME, ".new", OWNER_ONLY);
         Files.writeString(fresh, text);
-        return Files.move(
+        Files.move(
                 fresh,
                 folder.resolve(name),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    /** Returns the secret as a bearer token. */
-    public BearerToken token() {
-        return new BearerToken(secret);
-    }
-
-    /** Returns the path of the cookie file. */
-    public Path file() {
-        return file;
-    }
-
-    /** Omits the secret. */
-    @Override
-    public String toString() {
-        return "Cookie(" + file + ")";
     }
 }

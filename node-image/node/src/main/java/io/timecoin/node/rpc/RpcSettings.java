@@ -3,8 +3,8 @@ package io.timecoin.node.rpc;
 import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.tls.ServerCertificate;
+
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -25,21 +25,8 @@ public record RpcSettings(
         int callsPerSecond,
         HttpLimits limits,
         Supplier<Optional<ServerCertificate>> tls) {
-    /** Far above interactive or dashboard use; a single-machine load generator stays below it. */
-    public static final int CALLS_PER_SECOND = 10_000;
 
     public RpcSettings {
         methods = Set.copyOf(methods);
-    }
-
-    /** Returns settings that serve every method to holders of the cookie, with the default limits. */
-    public static RpcSettings of(InetSocketAddress listen, Cookie cookie) {
-        return new RpcSettings(
-                listen,
-                new AccessControl(List.of(cookie.token()), Set.of()),
-                Set.of(),
-                CALLS_PER_SECOND,
-                HttpLimits.DEFAULT,
-                Optional::empty);
     }
 }

@@ -8,6 +8,7 @@ import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.sync.Checkpoint;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -26,12 +27,6 @@ public record ChainVerifier(
 
     public ChainVerifier {
         recoveries = List.copyOf(recoveries);
-    }
-
-    /** Creates a verifier for a chain that was never recovered. */
-    public ChainVerifier(
-            Genesis genesis, SignatureVerifier signatures, Optional<Checkpoint> trusted) {
-        this(genesis, signatures, trusted, List.of());
     }
 
     /**

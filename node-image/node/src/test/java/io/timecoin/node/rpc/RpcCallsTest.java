@@ -1,10 +1,18 @@
 package io.timecoin.node.rpc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.HttpLimits;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -18,11 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may call which methods, from where and how often. */
 class RpcCallsTest extends ServedNode {
@@ -142,13 +145,13 @@ class RpcCallsTest extends ServedNode {
 
     @Test
     void cookieIsReadableByItsOwnerOnlyAndNewAtEachStart() throws Exception {
-        String before = Files.readString(cookie.file());
+        String before = Files.readString(cookieFile);
         Cookie.create(folder);
 
-        assertThat(Files.readString(cookie.file())).isNotEqualTo(before);
+        assertThat(Files.readString(cookieFile)).isNotEqualTo(before);
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files)
-                    .containsExactlyInAnyOrder(cookie.file(), folder.resolve(".cookie"))
+                    .containsExactlyInAnyOrder(cookieFile, folder.resolve(".cookie"))
                     .allSatisfy(file ->
                             assertThat(Files.getPosixFilePermissions(file))
                                     .isEqualTo(PosixFilePermissions.fromString("rw-------")));
@@ -160,7 +163,7 @@ class RpcCallsTest extends ServedNode {
         restart(
                 new RpcSettings(
                         ANY_PORT,
-                        new AccessControl(List.of(cookie.token()), Set.of()),
+                        new AccessControl(List.of(cookie), Set.of()),
                         Set.of("getblockcount", "rpc.discover"),
                         1_000,
                         HttpLimits.DEFAULT,
@@ -179,7 +182,7 @@ class RpcCallsTest extends ServedNode {
         restart(
                 new RpcSettings(
                         ANY_PORT,
-                        new AccessControl(List.of(cookie.token()), Set.of()),
+                        new AccessControl(List.of(cookie), Set.of()),
                         Set.of(),
                         1,
                         HttpLimits.DEFAULT,

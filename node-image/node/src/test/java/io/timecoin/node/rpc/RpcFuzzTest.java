@@ -1,13 +1,18 @@
 package io.timecoin.node.rpc;
 
+import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
 import io.timecoin.node.rpc.methods.Methods;
-import java.nio.charset.StandardCharsets;
+
 import org.junit.jupiter.api.Tag;
+
+import java.nio.charset.StandardCharsets;
 
 @Tag("fuzz")
 class RpcFuzzTest {
@@ -16,7 +21,7 @@ class RpcFuzzTest {
     /** Whatever is asked, the answer is one of JSON-RPC, and no request makes the node fail. */
     @FuzzTest(maxDuration = "30m")
     void anyRequestIsAnsweredOrRefusedWithAReason(byte[] request) throws InterruptedException {
-        RPC.answer(new String(request, StandardCharsets.UTF_8), _ -> true)
+        RPC.answer(new String(request, StandardCharsets.UTF_8), _ -> true, DIRECT)
                 .ifPresent(RpcFuzzTest::check);
     }
 

@@ -6,6 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -16,10 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pages, status, health and metrics, and the server itself. */
 class RpcServerTest extends ServedNode {
@@ -186,8 +188,7 @@ class RpcServerTest extends ServedNode {
     @Test
     void portInUseIsNamedWithWhatToDo() {
         assertThatThrownBy(() ->
-                        RpcServer.start(
-                                RpcSettings.of(server().address(), cookie), node, feed, registry))
+                        RpcServer.start(settings(server().address(), cookie), node, feed, registry))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("port " + server().address().getPort())
                 .hasMessageContaining("in use")
@@ -196,7 +197,7 @@ class RpcServerTest extends ServedNode {
 
     @Test
     void closedServerFreesItsPort() throws Exception {
-        restart(RpcSettings.of(server().address(), cookie));
+        restart(settings(server().address(), cookie));
 
         assertThat(get("/health/live").statusCode()).isEqualTo(200);
     }

@@ -3,12 +3,18 @@ package io.timecoin.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.rpc.feed.NoticeFeed;
 import io.timecoin.node.rpc.http.AccessControl;
+import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.http.Json;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,8 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 
 /** A server of a node that answers what a test says, and a client of it that can read its cookie. */
 abstract class ServedNode {
@@ -37,12 +41,14 @@ abstract class ServedNode {
     final HttpClient client = HttpClient.newHttpClient();
     final NoticeFeed feed = new NoticeFeed();
     final Path folder;
-    final Cookie cookie;
+    final BearerToken cookie;
+    final Path cookieFile;
     private RpcServer server;
 
     ServedNode(Path folder) throws IOException {
         this.folder = folder;
         cookie = Cookie.create(folder);
+        cookieFile = folder.resolve(Cookie.FILE_NAME);
         server = start(Duration.ofSeconds(30));
     }
 
@@ -61,8 +67,7 @@ abstract class ServedNode {
         return RpcServer.start(
                 new RpcSettings(
                         ANY_PORT,
-                        new AccessControl(
-                                List.of(cookie.token()), Set.of("https://wallet.example")),
+                        new AccessControl(List.of(cookie), Set.of("https://wallet.example")),
                         Set.of(),
                         1_000,
                         limits,
@@ -70,6 +75,17 @@ abstract class ServedNode {
                 node,
                 feed,
                 registry);
+    }
+
+    /** Returns settings that serve every method to holders of the cookie, with the default limits. */
+    static RpcSettings settings(InetSocketAddress listen, BearerToken cookie) {
+        return new RpcSettings(
+                listen,
+                new AccessControl(List.of(cookie), Set.of()),
+                Set.of(),
+                10_000,
+                HttpLimits.DEFAULT,
+                Optional::empty);
     }
 
     @BeforeEach
@@ -123,7 +139,7 @@ abstract class ServedNode {
 
     /** A request of somebody who can read the cookie. */
     final HttpRequest.Builder request(String path) throws IOException {
-        String secret = Files.readString(cookie.file()).strip();
+        String secret = Files.readString(cookieFile).strip();
         return HttpRequest.newBuilder(uri(path)).header("Authorization", "Bearer " + secret);
     }
 

@@ -4,13 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.rpc.feed.NoticeFeed;
+import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.rpc.http.Json;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,10 +34,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What clients get on a WebSocket: the same methods, and what they have subscribed to. */
 class WebSocketTest {
@@ -38,14 +42,15 @@ class WebSocketTest {
     private final NotificationPublisher notices =
             new NotificationPublisher(feed, NetworkType.TESTNET, _ -> Optional.empty());
     private final HttpClient http = HttpClient.newHttpClient();
-    private final Cookie cookie;
+    private final Path cookieFile;
     private final RpcServer server;
 
     WebSocketTest(@TempDir Path folder) throws IOException {
-        cookie = Cookie.create(folder);
+        BearerToken cookie = Cookie.create(folder);
+        cookieFile = folder.resolve(Cookie.FILE_NAME);
         server =
                 RpcServer.start(
-                        RpcSettings.of(
+                        ServedNode.settings(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), cookie),
                         node,
                         feed,
@@ -103,7 +108,7 @@ class WebSocketTest {
     /** What a browser sends for {@code new WebSocket("ws://127.0.0.1:…/ws", ["jsonrpc", "bearer.…"])}. */
     @Test
     void pageOfTheNodeItselfSubscribesAndOthersAreRefusedWithTheReason() throws Exception {
-        String secret = Files.readString(cookie.file()).strip();
+        String secret = Files.readString(cookieFile).strip();
         String own = "http://127.0.0.1:" + server.address().getPort();
 
         Client page = fromPage(own, secret);
@@ -184,7 +189,7 @@ class WebSocketTest {
     }
 
     private Client open() throws IOException {
-        return open(Files.readString(cookie.file()).strip());
+        return open(Files.readString(cookieFile).strip());
     }
 
     private Client open(String secret) {

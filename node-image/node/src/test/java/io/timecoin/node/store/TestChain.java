@@ -37,6 +37,7 @@ import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.node.sync.Checkpoint;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,7 +114,7 @@ public final class TestChain {
     }
 
     public ChainVerifier proof(SignatureVerifier signatures, Optional<Checkpoint> trusted) {
-        return new ChainVerifier(genesis, signatures, trusted);
+        return new ChainVerifier(genesis, signatures, trusted, List.of());
     }
 
     public List<Write.Commit> commits() {

@@ -35,6 +35,7 @@ import io.timecoin.node.rpc.RpcServer;
 import io.timecoin.node.rpc.RpcSettings;
 import io.timecoin.node.rpc.feed.NoticeFeed;
 import io.timecoin.node.rpc.http.AccessControl;
+import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.settings.Setting;
@@ -231,13 +232,12 @@ public final class Node implements AutoCloseable {
                 || event instanceof NodeEvent.TimerFired(NodeTimer.HeartbeatDue());
     }
 
-    private static RpcSettings rpcSettings(NodeSetup setup, Cookie cookie) {
+    private static RpcSettings rpcSettings(NodeSetup setup, BearerToken cookie) {
         NodeConfig.Rpc rpc = setup.config().rpc();
         return new RpcSettings(
                 rpc.listen().toSocket(),
                 new AccessControl(
-                        Stream.concat(Stream.of(cookie.token()), setup.rpcToken().stream())
-                                .toList(),
+                        Stream.concat(Stream.of(cookie), setup.rpcToken().stream()).toList(),
                         setup.rpcCredentials().clients(),
                         rpc.origins(),
                         setup.role() != NodeRole.POD),

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.node.rpc.http.Json;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -33,20 +35,6 @@ public final class JsonRpc {
      *
      * @param budget the client's rate limit; a request that exceeds it is rejected as a whole
      */
-    public Optional<JsonNode> answer(String text, CallBudget budget) throws InterruptedException {
-        return answer(
-                text,
-                budget,
-                (method, parameters) -> {
-                    if (method.body() instanceof Method.Pipelined pipelined) {
-                        return pipelined.begin(parameters);
-                    }
-                    JsonNode result = method.body().call(parameters);
-                    return () -> result;
-                });
-    }
-
-    /** Does the same, routing every call through an invoker. */
     public Optional<JsonNode> answer(String text, CallBudget budget, Invoker invoker)
             throws InterruptedException {
         JsonNode request;

@@ -1,19 +1,24 @@
 package io.timecoin.node.rpc.feed;
 
+import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 class SubscribedClientTest {
     private final AtomicInteger wakes = new AtomicInteger();
@@ -31,7 +36,7 @@ class SubscribedClientTest {
         JsonRpc calls = new JsonRpc(slow.methods());
         String subscribe = "{\"id\":1,\"method\":\"subscribe\",\"params\":[\"blocks\",[%s]]}";
         String filtered = subscribe.formatted("\"" + "ab".repeat(32) + "\"");
-        assertThat(calls.answer(subscribe.formatted(""), _ -> true)).isPresent();
+        assertThat(calls.answer(subscribe.formatted(""), _ -> true, DIRECT)).isPresent();
 
         for (int block = 0; block < 100; block++) {
             feed.publish(
@@ -40,9 +45,11 @@ class SubscribedClientTest {
                     Stream::empty);
         }
 
-        assertThat(calls.answer(filtered, _ -> true).orElseThrow().toString()).contains("BUSY");
+        assertThat(calls.answer(filtered, _ -> true, DIRECT).orElseThrow().toString())
+                .contains("BUSY");
         assertThat(slow.next()).get().asString().contains("\"missed\":86");
-        assertThat(calls.answer(filtered, _ -> true).orElseThrow().path("error").isNull()).isTrue();
+        assertThat(calls.answer(filtered, _ -> true, DIRECT).orElseThrow().path("error").isNull())
+                .isTrue();
     }
 
     @Test
@@ -124,7 +131,8 @@ class SubscribedClientTest {
                         "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":["
                                 + params
                                 + "]}",
-                        _ -> true)
+                        _ -> true,
+                        DIRECT)
                 .orElseThrow();
     }
 

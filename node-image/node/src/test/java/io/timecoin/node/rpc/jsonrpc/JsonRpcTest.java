@@ -1,17 +1,22 @@
 package io.timecoin.node.rpc.jsonrpc;
 
+import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+
 import io.timecoin.node.rpc.jsonrpc.JsonRpc.CallBudget;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 class JsonRpcTest {
     private static final CallBudget UNLIMITED = _ -> true;
@@ -122,8 +127,10 @@ class JsonRpcTest {
 
     @Test
     void notificationIsCarriedOutAndNotAnswered() throws Exception {
-        assertThat(rpc.answer("{\"jsonrpc\":\"2.0\",\"method\":\"count\"}", UNLIMITED)).isEmpty();
-        assertThat(rpc.answer("{\"jsonrpc\":\"2.0\",\"method\":\"nosuch\"}", UNLIMITED)).isEmpty();
+        assertThat(rpc.answer("{\"jsonrpc\":\"2.0\",\"method\":\"count\"}", UNLIMITED, DIRECT))
+                .isEmpty();
+        assertThat(rpc.answer("{\"jsonrpc\":\"2.0\",\"method\":\"nosuch\"}", UNLIMITED, DIRECT))
+                .isEmpty();
         assertThat(calls).hasValue(1);
     }
 
@@ -162,7 +169,7 @@ class JsonRpcTest {
     }
 
     private int status(String request) throws Exception {
-        return JsonRpc.httpStatus(rpc.answer(request, UNLIMITED).orElseThrow());
+        return JsonRpc.httpStatus(rpc.answer(request, UNLIMITED, DIRECT).orElseThrow());
     }
 
     @Test
@@ -186,7 +193,8 @@ class JsonRpcTest {
 
     @Test
     void batchOfNotificationsHasNoAnswer() throws Exception {
-        assertThat(rpc.answer("[{\"jsonrpc\":\"2.0\",\"method\":\"count\"}]", UNLIMITED)).isEmpty();
+        assertThat(rpc.answer("[{\"jsonrpc\":\"2.0\",\"method\":\"count\"}]", UNLIMITED, DIRECT))
+                .isEmpty();
     }
 
     @Test
@@ -209,9 +217,10 @@ class JsonRpcTest {
                 };
         String one = "{\"jsonrpc\":\"2.0\",\"id\":7,\"method\":\"count\"}";
 
-        String three = rpc.answer("[" + one + "," + one + "," + one + "]", budget).toString();
-        String two = rpc.answer("[" + one + "," + one + "]", budget).toString();
-        String last = rpc.answer(one, budget).toString();
+        String three =
+                rpc.answer("[" + one + "," + one + "," + one + "]", budget, DIRECT).toString();
+        String two = rpc.answer("[" + one + "," + one + "]", budget, DIRECT).toString();
+        String last = rpc.answer(one, budget, DIRECT).toString();
 
         assertThat(three).contains("-32005", "too many calls");
         assertThat(two).contains("\"result\":1", "\"result\":2");
@@ -249,7 +258,8 @@ class JsonRpcTest {
                                  {"id":3,"method":"send","params":["b"]}, {"id":4,"method":"read"},
                                  {"id":5,"method":"send","params":["c"]}]
                                 """,
-                                UNLIMITED)
+                                UNLIMITED,
+                                DIRECT)
                         .orElseThrow();
 
         assertThat(order)
@@ -266,6 +276,6 @@ class JsonRpcTest {
     }
 
     private String answer(String text) throws Exception {
-        return rpc.answer(text, UNLIMITED).orElseThrow().toString();
+        return rpc.answer(text, UNLIMITED, DIRECT).orElseThrow().toString();
     }
 }

@@ -1,15 +1,20 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.rpc.FakeMoney;
 import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class CoinMethodsTest {
     private final FakeNode node = new FakeNode();
@@ -37,14 +42,14 @@ class CoinMethodsTest {
 
         assertThat(
                         transfers
-                                .answer(call.formatted(FakeMoney.OWNER, "499:0"), _ -> true)
+                                .answer(call.formatted(FakeMoney.OWNER, "499:0"), _ -> true, DIRECT)
                                 .orElseThrow()
                                 .at("/error/message")
                                 .asText())
                 .contains("pruned the blocks below 500");
         assertThat(
                         transfers
-                                .answer(call.formatted(FakeMoney.OWNER, "500:0"), _ -> true)
+                                .answer(call.formatted(FakeMoney.OWNER, "500:0"), _ -> true, DIRECT)
                                 .orElseThrow()
                                 .at("/result/complete_from")
                                 .asInt())
@@ -109,6 +114,6 @@ class CoinMethodsTest {
         String call =
                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}"
                         .formatted(method, parameters);
-        return rpc.answer(call, _ -> true).orElseThrow().path("result");
+        return rpc.answer(call, _ -> true, DIRECT).orElseThrow().path("result");
     }
 }

@@ -1,5 +1,7 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +11,7 @@ import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
+
 import io.timecoin.api.ApiMethod;
 import io.timecoin.api.OpenRpc;
 import io.timecoin.node.rpc.FakeNode;
@@ -19,11 +22,13 @@ import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
 import io.timecoin.node.rpc.jsonrpc.Method;
-import java.util.List;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The document says what the methods do: none is missing, none is too many, and every answer has its schema. */
 class OpenRpcTest {
@@ -100,7 +105,7 @@ class OpenRpcTest {
         ObjectNode request = Json.object().put("jsonrpc", "2.0").put("id", 1).put("method", method);
         ArrayNode params = request.putArray("params");
         parameters.forEach(params::add);
-        return rpc.answer(request.toString(), _ -> true).orElseThrow();
+        return rpc.answer(request.toString(), _ -> true, DIRECT).orElseThrow();
     }
 
     private static List<Error> violations(JsonNode schema, JsonNode value) {

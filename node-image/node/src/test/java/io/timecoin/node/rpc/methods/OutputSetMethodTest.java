@@ -1,10 +1,14 @@
 package io.timecoin.node.rpc.methods;
 
+import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
+
 import org.junit.jupiter.api.Test;
 
 class OutputSetMethodTest {
@@ -30,7 +34,7 @@ class OutputSetMethodTest {
 
     private JsonNode call() {
         try {
-            return rpc.answer(CALL, _ -> true).orElseThrow();
+            return rpc.answer(CALL, _ -> true, DIRECT).orElseThrow();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
