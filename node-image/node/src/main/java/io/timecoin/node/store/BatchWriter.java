@@ -21,7 +21,7 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.BlockHashIndex;
 import io.timecoin.node.store.table.ReportedPaymentTable;
-import java.nio.file.Path;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +47,13 @@ public final class BatchWriter {
      *
      * @param store the store before the write
      */
-    public BatchWriter(
-            Path directory, Database database, RowWriter writes, ChainStore store, int format) {
+    public BatchWriter(Database database, RowWriter writes, ChainStore store, int format) {
         this.database = database;
         this.writes = writes;
         this.store = store;
         this.journal = store.writer().journalWrites(store, writes);
         this.hasJournal = StorageFormats.hasJournal(format);
-        this.index = TransactionIndex.of(format, directory, database.rows());
+        this.index = TransactionIndex.of(format, database.rows());
     }
 
     /** Adds the writes, and returns the block whose indexing is deferred to the {@link IndexBacklog}. */

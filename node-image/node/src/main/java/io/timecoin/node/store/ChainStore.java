@@ -23,12 +23,12 @@ import io.timecoin.node.store.table.BlockHashIndex;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.sync.BlockSource;
 import io.timecoin.node.sync.Checkpoint;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Persists a node's blocks, certificates, UTXO set, locks and consensus record. One thread writes, {@link Housekeeping}
@@ -71,10 +71,10 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         this.rows = database.rows();
 
         this.hashes = new BlockHashIndex(database);
-        Journal journal = Journal.read(directory, rows);
-        CertificatePageTable pages = new CertificatePageTable(directory, rows);
-        this.backlog = new IndexBacklog(directory, database);
-        this.ledger = new LedgerStore(directory, rows, journal, pages, backlog);
+        Journal journal = Journal.read(rows);
+        CertificatePageTable pages = new CertificatePageTable(rows);
+        this.backlog = new IndexBacklog(database);
+        this.ledger = new LedgerStore(rows, journal, pages, backlog);
         this.writer = new StoreWriter(directory, database, formats, journal, pages, backlog);
         this.release = release;
     }
@@ -190,18 +190,22 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         return hashes.height(block);
     }
 
+    /** Returns a block that must exist. */
+    public CertifiedBlock existingBlock(long height) {
+        return block(height).orElseThrow(() -> rows.corrupt("block " + height + " is missing"));
+    }
+
     CommitCertificate existingCertificate(long height) {
         return certificate(height)
-                .orElseThrow(() ->
-                        StoreException.corrupt(directory, "certificate " + height + " is missing"));
+                .orElseThrow(() -> rows.corrupt("certificate " + height + " is missing"));
     }
 
     /** Returns a block's commit certificate, even if the block was pruned. */
     public Optional<CommitCertificate> certificate(long height) {
-        return read(
+        return rows.get(
                 Column.CERTIFICATES,
                 StoreCodec.key(height),
-                "certificate " + height,
+                () -> "certificate " + height,
                 StoreCodec::toCertificate);
     }
 
@@ -224,11 +228,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     public List<Evidence> evidence() {
         return rows.scan(Column.EVIDENCE, Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE).stream()
                 .map(row ->
-                        StoreCodec.decode(
-                                directory,
-                                () -> "evidence " + row.key(),
-                                row.value(),
-                                Evidence::fromBytes))
+                        rows.decode(
+                                () -> "evidence " + row.key(), row.value(), Evidence::fromBytes))
                 .toList();
     }
 
@@ -272,7 +273,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
             long below = Math.min(height, height());
             boolean isDue = below > lowest();
             if (isDue) {
-                new Pruner(directory, database, this).step(below);
+                new Pruner(database, this).step(below);
             }
             return isDue;
         }
@@ -283,7 +284,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
         synchronized (oldBlocks) {
             boolean isDue = isMigrating();
             if (isDue) {
-                new IndexMigration(directory, database, this).step();
+                new IndexMigration(database, this).step();
             }
             return isDue;
         }
@@ -311,7 +312,8 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Returns how long each masternode had been silent, as last stored. */
     public Map<PublicKey, Duration> absences() {
-        return read(Column.META, ABSENCES, "the absences", StoreCodec::toAbsences).orElse(Map.of());
+        return rows.get(Column.META, ABSENCES, () -> "the absences", StoreCodec::toAbsences)
+                .orElse(Map.of());
     }
 
     /** Returns the lowest height above genesis with any stored data; above 1 after a snapshot restore. */
@@ -330,12 +332,11 @@ public final class ChainStore implements BlockSource, AutoCloseable {
             return;
         }
         if (lowest() > 1) {
-            throw StoreException.corrupt(
-                    directory,
+            throw rows.corrupt(
                     "cannot rebuild the UTXO set: blocks below %d are pruned".formatted(lowest()));
         }
         backlog.catchUp();
-        new Reindexer(directory, database, this, genesis).run(head.get());
+        new Reindexer(database, this, genesis).run(head.get());
         hashes.indexMissing(baseHeight(), height());
     }
 
@@ -364,16 +365,16 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     /** Returns the height of the head; 0 if there is none. */
-    long height() {
+    public long height() {
         return head().map(ChainState::height).orElse(0L);
     }
 
     public Optional<ChainState> head() {
-        return read(Column.META, HEAD, "the head", StoreCodec::toHead);
+        return rows.get(Column.META, HEAD, () -> "the head", StoreCodec::toHead);
     }
 
     private Optional<Membership> membership() {
-        return read(Column.META, MEMBERSHIP, "the masternodes", MembershipCodec::read);
+        return rows.get(Column.META, MEMBERSHIP, () -> "the masternodes", MembershipCodec::read);
     }
 
     private Optional<ConsensusRecord> consensusRecord() {
@@ -382,36 +383,24 @@ public final class ChainStore implements BlockSource, AutoCloseable {
                         switch (ConsensusRecord.fromBytes(image)) {
                             case ReadResult.Restored(ConsensusRecord record) -> record;
                             case ReadResult.Corrupt(String sentence) ->
-                                    throw StoreException.corrupt(
-                                            directory, "the consensus record: " + sentence);
+                                    throw rows.corrupt("the consensus record: " + sentence);
                         });
     }
 
     /** Returns a block that must exist, after checking that its certificate matches it. */
     CertifiedBlock checkedBlock(long height) {
-        CertifiedBlock block =
-                block(height)
-                        .orElseThrow(() ->
-                                StoreException.corrupt(
-                                        directory, "block " + height + " is missing"));
+        CertifiedBlock block = existingBlock(height);
         CommitCertificate certificate = block.certificate();
         if (block.height() != height
                 || certificate.height() != height
                 || !certificate.block().equals(block.block().hash())) {
-            throw StoreException.corrupt(
-                    directory, "block " + height + " does not match its certificate");
+            throw rows.corrupt("block " + height + " does not match its certificate");
         }
         return block;
     }
 
     private Optional<Long> number(Bytes key, String what) {
-        return read(Column.META, key, what, StoreCodec::toHeight);
-    }
-
-    private <T> Optional<T> read(
-            Column column, Bytes key, String what, Function<Bytes, T> decoder) {
-        return rows.get(column, key)
-                .map(image -> StoreCodec.decode(directory, () -> what, image, decoder));
+        return rows.get(Column.META, key, () -> what, StoreCodec::toHeight);
     }
 
     @Override

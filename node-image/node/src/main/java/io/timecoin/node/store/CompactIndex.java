@@ -15,13 +15,13 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
-import java.nio.file.Path;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Implements the format 2 index, which maps hash prefixes to locations and reads the rest from the block. */
-record CompactIndex(Path directory, RowReader rows) implements TransactionIndex {
+record CompactIndex(RowReader rows) implements TransactionIndex {
     /** Txid bytes in a key. An address has no more, so a collision is no cheaper here than for an address. */
     private static final int TXID_BYTES = 20;
 
@@ -53,20 +53,16 @@ record CompactIndex(Path directory, RowReader rows) implements TransactionIndex 
     }
 
     private Optional<Entry> entry(Hash txid) {
-        return rows.get(Column.PLACES, key(txid))
-                .map(image ->
-                        StoreCodec.decode(directory, () -> "place of " + txid, image, Entry::of));
+        return rows.get(Column.PLACES, key(txid), () -> "place of " + txid, Entry::of);
     }
 
     @Override
     public Optional<TransactionLocation> spender(OutPoint outpoint) {
-        return rows.get(Column.SPENDERS, key(outpoint))
-                .map(image ->
-                        StoreCodec.decode(
-                                directory,
-                                () -> "spender of " + outpoint,
-                                image,
-                                LedgerCodec::toLocation));
+        return rows.get(
+                Column.SPENDERS,
+                key(outpoint),
+                () -> "spender of " + outpoint,
+                LedgerCodec::toLocation);
     }
 
     @Override

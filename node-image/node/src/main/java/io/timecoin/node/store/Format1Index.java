@@ -8,29 +8,26 @@ import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.codec.LedgerCodec;
-import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
-import java.nio.file.Path;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Implements the format 1 index, which release 1.0.0 reads, with full IDs. {@link IndexMigration} empties it. */
-record Format1Index(Path directory, RowReader rows) implements TransactionIndex {
+record Format1Index(RowReader rows) implements TransactionIndex {
     static final List<Column> COLUMNS = List.of(Column.TRANSACTIONS, Column.SPENT, Column.HISTORY);
 
     @Override
     public Optional<TransactionLocation> location(Hash txid) {
-        return rows.get(Column.TRANSACTIONS, txid.bytes())
-                .map(image ->
-                        StoreCodec.decode(
-                                directory,
-                                () -> "place of " + txid,
-                                image,
-                                LedgerCodec::toLocation));
+        return rows.get(
+                Column.TRANSACTIONS,
+                txid.bytes(),
+                () -> "place of " + txid,
+                LedgerCodec::toLocation);
     }
 
     @Override
@@ -39,13 +36,11 @@ record Format1Index(Path directory, RowReader rows) implements TransactionIndex 
     }
 
     Optional<UtxoState.Confirmed> spent(OutPoint outpoint) {
-        return rows.get(Column.SPENT, Bincode.encode(outpoint))
-                .map(image ->
-                        StoreCodec.decode(
-                                directory,
-                                () -> "spending of " + outpoint,
-                                image,
-                                LedgerCodec::toSpent));
+        return rows.get(
+                Column.SPENT,
+                Bincode.encode(outpoint),
+                () -> "spending of " + outpoint,
+                LedgerCodec::toSpent);
     }
 
     @Override

@@ -9,12 +9,10 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
-import io.timecoin.node.store.error.StoreException;
-import java.nio.file.Path;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +49,6 @@ final class IndexBacklog {
         }
     }
 
-    private final Path directory;
     private final Database database;
     private Optional<Entry> waiting = Optional.empty();
 
@@ -61,8 +58,7 @@ final class IndexBacklog {
     private final AtomicLong commits = new AtomicLong();
     private volatile Runnable listener = () -> {};
 
-    IndexBacklog(Path directory, Database database) {
-        this.directory = directory;
+    IndexBacklog(Database database) {
         this.database = database;
     }
 
@@ -83,20 +79,20 @@ final class IndexBacklog {
                                             block,
                                             outpoint -> Optional.ofNullable(spent.get(outpoint)))
                                     .orElseThrow(() ->
-                                            StoreException.corrupt(
-                                                    directory,
-                                                    "the undo data of block "
-                                                            + head
-                                                            + " are incomplete"));
+                                            database.rows()
+                                                    .corrupt(
+                                                            "the undo data of block "
+                                                                    + head
+                                                                    + " are incomplete"));
                     write(
                             new Entry(
                                     block,
                                     changes,
-                                    StoreCodec.decode(
-                                            directory,
-                                            () -> "the pages of the head",
-                                            image,
-                                            IndexBacklog::decodePages)));
+                                    database.rows()
+                                            .decode(
+                                                    () -> "the pages of the head",
+                                                    image,
+                                                    IndexBacklog::decodePages)));
                 });
     }
 
@@ -154,7 +150,7 @@ final class IndexBacklog {
 
     private void write(Entry entry) {
         database.write(writes -> {
-            new CommitWriter(new CompactIndex(directory, database.rows()), writes)
+            new CommitWriter(new CompactIndex(database.rows()), writes)
                     .putIndex(entry.block(), entry.changes(), entry.pages());
             writes.delete(Column.META, KEY);
         });

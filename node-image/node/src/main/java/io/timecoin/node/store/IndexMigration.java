@@ -17,7 +17,7 @@ import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.RowNumbers;
-import java.nio.file.Path;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,20 +69,18 @@ final class IndexMigration {
                 }
             };
 
-    private final Path directory;
     private final Database database;
     private final RowReader rows;
     private final ChainStore store;
     private final LedgerStore ledger;
     private final CompactIndex index;
 
-    IndexMigration(Path directory, Database database, ChainStore store) {
-        this.directory = directory;
+    IndexMigration(Database database, ChainStore store) {
         this.database = database;
         this.rows = database.rows();
         this.store = store;
         this.ledger = store.ledger();
-        this.index = new CompactIndex(directory, rows);
+        this.index = new CompactIndex(rows);
     }
 
     static boolean isInProgress(RowReader rows) {
@@ -167,11 +165,7 @@ final class IndexMigration {
         for (Database.Row row : places) {
             Hash txid = new Hash(row.key());
             TransactionLocation location =
-                    StoreCodec.decode(
-                            directory,
-                            () -> "place of " + txid,
-                            row.value(),
-                            LedgerCodec::toLocation);
+                    rows.decode(() -> "place of " + txid, row.value(), LedgerCodec::toLocation);
             if (isPruned(location)) {
                 writes.delete(Column.FINALITY, row.key());
                 if (ledger.hasUnspent(txid)) {

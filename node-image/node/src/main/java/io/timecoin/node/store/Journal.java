@@ -15,14 +15,15 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.error.StoreException;
-import java.nio.file.Path;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the locks, transactions and certificates of recent payments that are not in a block yet. They are in memory,
@@ -71,15 +72,14 @@ final class Journal {
     private Journal() {}
 
     /** Replays the journal's rows; throws {@link StoreException} if one is damaged. */
-    static Journal read(Path directory, RowReader rows) {
+    static Journal read(RowReader rows) {
         Journal journal = new Journal();
         rows.pages(Column.JOURNAL, PAGE)
                 .flatMap(List::stream)
                 .forEach(row -> {
                     long number = StoreCodec.toHeight(row.key());
                     List<JournalEntry> entries =
-                            StoreCodec.decode(
-                                    directory,
+                            rows.decode(
                                     () -> "row " + number + " of the journal",
                                     row.value(),
                                     JournalCodec::decode);

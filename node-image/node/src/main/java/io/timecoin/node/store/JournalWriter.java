@@ -18,6 +18,7 @@ import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.RowNumbers;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -192,13 +193,18 @@ public final class JournalWriter {
     }
 
     /** Evicts the whole journal of a database that nothing else is using. */
-    public static void empty(Path directory, Database database) {
+    public static void empty(Database database) {
         RowReader rows = database.rows();
-        Journal journal = Journal.read(directory, rows);
-        CertificatePageTable pages = new CertificatePageTable(directory, rows);
+        Journal journal = Journal.read(rows);
+        CertificatePageTable pages = new CertificatePageTable(rows);
         database.write(writes -> {
             new JournalWriter(journal, pages, rows, writes, 0).evictAll();
             writes.deleteRange(Column.JOURNAL, StoreCodec.key(0), StoreCodec.key(Long.MAX_VALUE));
         });
+    }
+
+    /** See {@link #empty(Database)}. */
+    public static void empty(Path directory, Database database) {
+        empty(database);
     }
 }

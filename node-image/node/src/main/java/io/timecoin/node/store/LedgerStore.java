@@ -28,12 +28,11 @@ import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.ReportedPaymentTable;
-import java.nio.file.Path;
+
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -58,7 +57,6 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     /** Transactions read at once, up to a megabyte each. */
     private static final int PENDING_PER_PAGE = 8;
 
-    private final Path directory;
     private final RowReader rows;
 
     private final Journal journal;
@@ -69,19 +67,17 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     private final ReportedPaymentTable reported;
 
     LedgerStore(
-            Path directory,
             RowReader rows,
             Journal journal,
             CertificatePageTable certificatePages,
             IndexBacklog backlog) {
         this.backlog = backlog;
-        this.directory = directory;
         this.rows = rows;
         this.journal = journal;
         this.certificatePages = certificatePages;
-        this.oldIndex = new Format1Index(directory, rows);
-        this.index = new CompactIndex(directory, rows);
-        this.reported = new ReportedPaymentTable(directory, rows);
+        this.oldIndex = new Format1Index(rows);
+        this.index = new CompactIndex(rows);
+        this.reported = new ReportedPaymentTable(rows);
     }
 
     @Override
@@ -95,12 +91,12 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     private LedgerStore withReader(RowReader other) {
-        return new LedgerStore(directory, other, journal, certificatePages, backlog);
+        return new LedgerStore(other, journal, certificatePages, backlog);
     }
 
     @Override
     public Optional<Utxo> find(OutPoint outpoint) {
-        return read(
+        return rows.get(
                 Column.UTXOS,
                 Bincode.encode(outpoint),
                 () -> "output " + outpoint,
@@ -148,19 +144,16 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                     values.accept(output.value());
                 });
         ChainState head =
-                read(Column.META, ChainStore.HEAD, () -> "the head", StoreCodec::toHead)
-                        .orElseThrow(() -> StoreException.corrupt(directory, "there is no head"));
+                rows.get(Column.META, ChainStore.HEAD, () -> "the head", StoreCodec::toHead)
+                        .orElseThrow(() -> rows.corrupt("there is no head"));
         return new UtxoSetSummary(
                 head.height(), head.hash(), values.getCount(), values.getSum(), hash.end());
     }
 
     private Utxo output(Database.Row row) {
-        Utxo output =
-                StoreCodec.decode(
-                        directory, () -> "output " + row.key(), row.value(), Bincode::decodeUtxo);
+        Utxo output = rows.decode(() -> "output " + row.key(), row.value(), Bincode::decodeUtxo);
         if (!Bincode.encode(output.outpoint()).equals(row.key())) {
-            throw StoreException.corrupt(
-                    directory, "output " + row.key() + " is stored under the wrong key");
+            throw rows.corrupt("output " + row.key() + " is stored under the wrong key");
         }
         return output;
     }
@@ -207,7 +200,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Returns the lowest height above genesis whose block is stored. */
     long lowest() {
-        return read(
+        return rows.get(
                         Column.META,
                         ChainStore.PRUNED_BELOW,
                         () -> "the pruned height",
@@ -239,7 +232,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     Optional<Block> block(long height) {
-        return read(
+        return rows.get(
                 Column.BLOCKS,
                 StoreCodec.key(height),
                 () -> "block " + height,
@@ -248,7 +241,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public List<Utxo> spentBy(long height) {
-        return read(
+        return rows.get(
                         Column.UNDO,
                         StoreCodec.key(height),
                         () -> "undo data of block " + height,
@@ -261,7 +254,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         Optional<OutputLock> recent = journal.lock(outpoint);
         return recent.isPresent() || rows.isKnownEmpty(Column.LOCKS)
                 ? recent
-                : read(
+                : rows.get(
                         Column.LOCKS,
                         Bincode.encode(outpoint),
                         () -> "lock of " + outpoint,
@@ -287,7 +280,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Returns a certificate that is stored in its own row. */
     Optional<FinalityCertificate> standaloneCertificate(Hash txid) {
-        return read(
+        return rows.get(
                 Column.FINALITY,
                 txid.bytes(),
                 () -> "certificate of " + txid,
@@ -321,8 +314,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
         return rows.pages(Column.PENDING, PENDING_PER_PAGE)
                 .flatMap(List::stream)
                 .map(row ->
-                        StoreCodec.decode(
-                                directory,
+                        rows.decode(
                                 () -> "pending transaction " + row.key(),
                                 row.value(),
                                 Bincode::decodeTransaction));
@@ -332,7 +324,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     public Optional<Transaction> transaction(Hash txid) {
         return journal.transaction(txid)
                 .or(() ->
-                        read(
+                        rows.get(
                                 Column.PENDING,
                                 txid.bytes(),
                                 () -> "pending transaction " + txid,
@@ -351,13 +343,13 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     @Override
     public long adopted() {
-        return read(Column.META, ADOPTED, () -> "the set of the locks", StoreCodec::toHeight)
+        return rows.get(Column.META, ADOPTED, () -> "the set of the locks", StoreCodec::toHeight)
                 .orElse(0L);
     }
 
     @Override
     public long abstainsThrough() {
-        return read(
+        return rows.get(
                         Column.CONSENSUS,
                         ABSTAINS,
                         () -> "the end of the abstention",
@@ -367,17 +359,11 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Returns this node's declarations, signatures and completed recoveries. */
     public RecoveryState recovery() {
-        return read(
+        return rows.get(
                         Column.CONSENSUS,
                         RECOVERY,
                         () -> "the recovery state",
                         RecoveryState::fromBytes)
                 .orElse(RecoveryState.NONE);
-    }
-
-    private <T> Optional<T> read(
-            Column column, Bytes key, Supplier<String> what, Function<Bytes, ? extends T> decoder) {
-        return rows.get(column, key)
-                .map(image -> StoreCodec.decode(directory, what, image, decoder));
     }
 }

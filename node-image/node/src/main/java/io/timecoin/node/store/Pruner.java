@@ -9,7 +9,7 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.RowNumbers;
-import java.nio.file.Path;
+
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -27,10 +27,10 @@ final class Pruner {
     private final CompactIndex index;
     private final LedgerStore ledger;
 
-    Pruner(Path directory, Database database, ChainStore store) {
+    Pruner(Database database, ChainStore store) {
         this.store = store;
         this.database = database;
-        this.index = new CompactIndex(directory, database.rows());
+        this.index = new CompactIndex(database.rows());
         this.ledger = store.ledger();
     }
 

@@ -15,9 +15,8 @@ import io.timecoin.node.store.codec.CertificatePage;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
-import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.store.table.BlockHashIndex;
-import java.nio.file.Path;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,6 @@ final class Reindexer {
     /** Certificate pages per read, up to a megabyte each. */
     private static final int PAGES = 16;
 
-    private final Path directory;
     private final Database database;
     private final ChainStore store;
     private final UtxoOverlay unspent;
@@ -48,8 +46,7 @@ final class Reindexer {
     /** A replayed block, with the new membership if the block changes it. */
     private record Step(Block block, List<UtxoChange> changes, Optional<Membership> membership) {}
 
-    Reindexer(Path directory, Database database, ChainStore store, Genesis genesis) {
-        this.directory = directory;
+    Reindexer(Database database, ChainStore store, Genesis genesis) {
         this.database = database;
         this.store = store;
         this.genesis = genesis;
@@ -88,16 +85,16 @@ final class Reindexer {
 
     /** Links the new index to the certificate pages, which cannot be derived from blocks and were kept. */
     private void linkCertificates(List<Database.Row> pages) {
-        CompactIndex index = new CompactIndex(directory, database.rows());
+        CompactIndex index = new CompactIndex(database.rows());
         database.write(writes -> {
             for (Database.Row page : pages) {
                 Optional<Long> number = Optional.of(StoreCodec.toHeight(page.key()));
                 List<Hash> txids =
-                        StoreCodec.decode(
-                                directory,
-                                () -> "page " + page.key() + " of certificates",
-                                page.value(),
-                                CertificatePage::txids);
+                        database.rows()
+                                .decode(
+                                        () -> "page " + page.key() + " of certificates",
+                                        page.value(),
+                                        CertificatePage::txids);
                 for (Hash txid : txids) {
                     index.location(txid)
                             .ifPresent(
@@ -112,19 +109,19 @@ final class Reindexer {
         List<UtxoChange> changes =
                 TransactionEffects.of(block, unspent)
                         .orElseThrow(() ->
-                                StoreException.corrupt(
-                                        directory,
-                                        "block "
-                                                + block.height()
-                                                + " spends an output that does not exist"));
+                                database.rows()
+                                        .corrupt(
+                                                "block "
+                                                        + block.height()
+                                                        + " spends an output that does not exist"));
         unspent.apply(changes);
         accumulator = accumulator.apply(changes);
         Hash expected = certified.certificate().utxo();
         if (!accumulator.digest().equals(expected)) {
-            throw StoreException.corrupt(
-                    directory,
-                    "after block %d the outputs are %s and its certificate says %s"
-                            .formatted(block.height(), accumulator.digest(), expected));
+            throw database.rows()
+                    .corrupt(
+                            "after block %d the outputs are %s and its certificate says %s"
+                                    .formatted(block.height(), accumulator.digest(), expected));
         }
         return new Step(block, changes, membershipAfter(block));
     }
@@ -138,9 +135,7 @@ final class Reindexer {
     private void write(List<Step> steps) {
         database.write(writes -> {
             CommitWriter commits =
-                    new CommitWriter(
-                            TransactionIndex.of(store.format(), directory, database.rows()),
-                            writes);
+                    new CommitWriter(TransactionIndex.of(store.format(), database.rows()), writes);
             for (Step step : steps) {
                 commits.put(step.block(), step.changes(), step.membership(), Map.of());
             }

@@ -11,11 +11,13 @@ import io.timecoin.node.store.codec.SnapshotFile;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.sync.Checkpoint;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Verifies that a snapshot, from any source, is of this network's chain (decision 15). Its membership changes must lead
@@ -128,13 +130,9 @@ public final class SnapshotVerifier {
         }
     }
 
-    private interface Decoder<T> {
-        T decode(Bytes image);
-    }
-
-    private <T> T decode(Bytes image, Decoder<T> decoder) {
+    private <T> T decode(Bytes image, Function<Bytes, T> decoder) {
         try {
-            return decoder.decode(image);
+            return decoder.apply(image);
         } catch (IllegalArgumentException e) {
             throw StoreException.badSnapshot(file, "a record: " + e.getMessage());
         }

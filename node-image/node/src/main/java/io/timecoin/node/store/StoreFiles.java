@@ -8,6 +8,7 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.error.StoreException;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ public final class StoreFiles {
             throw StoreException.noStore(directory);
         }
         try (Database database = Database.open(place)) {
-            return signingState(directory, database);
+            return signingState(database);
         } catch (StoreException e) {
             if (forget && e.reason() == StoreException.Reason.CORRUPT) {
                 return List.of();
@@ -121,7 +122,12 @@ public final class StoreFiles {
         }
     }
 
-    private static List<SigningState> signingState(Path directory, Database database) {
+    /** Like {@link #readSigningState}, but empty for a directory without a database. */
+    public static List<SigningState> signingStateToKeep(Path directory, boolean forget) {
+        return exists(directory) ? readSigningState(directory, forget) : List.of();
+    }
+
+    private static List<SigningState> signingState(Database database) {
         List<SigningState> promises = new ArrayList<>();
         for (Column column : Column.signingStateColumns()) {
             database.rows()
@@ -129,8 +135,7 @@ public final class StoreFiles {
                     .forEach(row -> promises.add(new SigningState(column, row)));
         }
         // The journal's rows come last, because they are newer.
-        promises.addAll(
-                Journal.read(directory, database.rows()).evictBelow(Long.MAX_VALUE).signingState());
+        promises.addAll(Journal.read(database.rows()).evictBelow(Long.MAX_VALUE).signingState());
         return promises;
     }
 
@@ -179,7 +184,7 @@ public final class StoreFiles {
 
     /** Returns the staging directory for a new database, after deleting leftovers of an interrupted attempt. */
     public static Path prepareStaging(Path directory) {
-        Path place = directory.resolve(STAGING);
+        Path place = stagingPath(directory);
         try {
             Files.createDirectories(directory);
             deleteTree(place);
@@ -208,6 +213,14 @@ public final class StoreFiles {
     /** Renames the staged database into place. The directory must not have a database yet. */
     public static void promoteStaging(Path directory) {
         move(directory, STAGING, DATABASE);
+    }
+
+    /** Renames the staged database into place, and returns the new location of the old one, if there was one. */
+    public static Optional<Path> replaceWithStaging(Path directory) {
+        Optional<Path> aside =
+                exists(directory) ? Optional.of(setAside(directory)) : Optional.empty();
+        promoteStaging(directory);
+        return aside;
     }
 
     public static boolean exists(Path directory) {

@@ -4,6 +4,7 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.CertificatePageTable;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +74,7 @@ final class StoreWriter {
 
     private Optional<IndexBacklog.Entry> writeRows(ChainStore store, List<Write> batch) {
         return database.writeAndReturn(
-                writes -> new BatchWriter(directory, database, writes, store, format()).put(batch));
+                writes -> new BatchWriter(database, writes, store, format()).put(batch));
     }
 
     JournalWriter journalWrites(ChainStore store, RowWriter writes) {

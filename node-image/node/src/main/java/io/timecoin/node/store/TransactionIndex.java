@@ -10,7 +10,7 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
-import java.nio.file.Path;
+
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +20,8 @@ import java.util.function.Supplier;
 /** Indexes each transaction's location, spent outputs and involved owners. It is derived from the blocks. */
 sealed interface TransactionIndex permits CompactIndex, Format1Index {
     /** Returns the index that a store of this format writes. */
-    static TransactionIndex of(int format, Path directory, RowReader rows) {
-        return StorageFormats.hasJournal(format)
-                ? new CompactIndex(directory, rows)
-                : new Format1Index(directory, rows);
+    static TransactionIndex of(int format, RowReader rows) {
+        return StorageFormats.hasJournal(format) ? new CompactIndex(rows) : new Format1Index(rows);
     }
 
     Optional<TransactionLocation> location(Hash txid);

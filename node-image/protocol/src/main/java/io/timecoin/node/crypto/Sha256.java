@@ -33,7 +33,8 @@ public final class Sha256 {
         }
     }
 
-    private static MessageDigest newDigest() {
+    /** Returns a digest for streams, which take a {@link MessageDigest}. */
+    public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

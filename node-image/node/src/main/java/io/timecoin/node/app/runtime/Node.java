@@ -8,10 +8,7 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeRole;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.certificate.commit.CommitCertificate;
-import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
-import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.core.NodeCore;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.NodeEvent;
@@ -282,17 +279,12 @@ public final class Node implements AutoCloseable {
 
     private static ChainState writeGenesis(NodeSetup setup, ChainStore store) {
         ChainState state = ChainState.genesis(setup.genesis());
-        // The configuration pins the genesis hash, so the certificate needs no signatures.
-        CommitCertificate certificate =
-                new CommitCertificate(0, 0, state.hash(), state.utxo().digest(), List.of());
-        Block block = setup.genesis().block();
-        List<UtxoChange> created = setup.genesis().changes();
         store.write(
                 List.of(
                         new Write.Commit(
-                                new CertifiedBlock(block, certificate),
+                                CertifiedBlock.genesis(setup.genesis()),
                                 state,
-                                created,
+                                setup.genesis().changes(),
                                 Optional.empty())));
         return state;
     }

@@ -2,7 +2,6 @@ package io.timecoin.node.store.backup;
 
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.Utxo;
@@ -11,8 +10,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.LedgerStore;
 import io.timecoin.node.store.codec.LedgerCodec;
-import io.timecoin.node.store.error.StoreException;
-import java.nio.file.Path;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -35,18 +33,10 @@ final class HistoricalUtxoSet {
     private Bytes from = Bytes.EMPTY;
     private boolean finished;
 
-    HistoricalUtxoSet(Path directory, ChainStore store, long height) {
+    HistoricalUtxoSet(ChainStore store, long height) {
         ledger = store.ledger();
-        long head = store.load().head().map(ChainState::height).orElse(0L);
-        for (long above = head; above > height; above--) {
-            long undone = above;
-            Block block =
-                    store.block(above)
-                            .orElseThrow(() ->
-                                    StoreException.corrupt(
-                                            directory, "block " + undone + " is missing"))
-                            .block();
-            undo(block);
+        for (long above = store.height(); above > height; above--) {
+            undo(store.existingBlock(above).block());
         }
     }
 

@@ -3,8 +3,6 @@ package io.timecoin.node.store.backup;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Bincode;
-import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
@@ -24,6 +22,7 @@ import io.timecoin.node.store.codec.SnapshotFile;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,7 @@ public final class Snapshot {
             StorageFormats.KNOWN.check(directory, source);
             StoreFiles.checkGenesis(directory, source, genesis.hash());
             ChainStore store = ChainStore.wrap(directory, source);
-            long head = store.load().head().map(ChainState::height).orElse(0L);
+            long head = store.height();
             long wanted = height.orElse(head);
             if (wanted > head) {
                 throw StoreException.noSuchHeight(directory, wanted, "its head is " + head);
@@ -119,9 +118,8 @@ public final class Snapshot {
         try (SnapshotFile.In in = SnapshotFile.open(file);
                 DirectoryLock _ = DirectoryLock.acquire(directory)) {
             SnapshotVerifier.VerifiedHead proven = new SnapshotVerifier(file, verifier).read(in);
-            boolean replaces = StoreFiles.exists(directory);
             List<StoreFiles.SigningState> promises =
-                    replaces ? StoreFiles.readSigningState(directory, forgetVotes) : List.of();
+                    StoreFiles.signingStateToKeep(directory, forgetVotes);
             Summary summary;
             try {
                 summary =
@@ -138,10 +136,7 @@ public final class Snapshot {
                 StoreFiles.removeStaging(directory);
                 throw e;
             }
-            Optional<Path> aside =
-                    replaces ? Optional.of(StoreFiles.setAside(directory)) : Optional.empty();
-            StoreFiles.promoteStaging(directory);
-            return new Restored(summary, aside);
+            return new Restored(summary, StoreFiles.replaceWithStaging(directory));
         }
     }
 
@@ -163,25 +158,16 @@ public final class Snapshot {
             database.write(writes -> {
                 StoreFiles.putIdentity(writes, identity, StorageFormats.KNOWN.oldest());
                 new BatchWriter(
-                                directory,
                                 database,
                                 writes,
                                 ChainStore.wrap(directory, database),
                                 StorageFormats.KNOWN.oldest())
-                        .startFromSnapshot(genesisBlock(genesis), proven, sum);
+                        .startFromSnapshot(CertifiedBlock.genesis(genesis), proven, sum);
                 StoreFiles.putSigningState(writes, promises);
             });
             database.finishBulkLoad();
             return outputs.summary(proven.block());
         }
-    }
-
-    /** The genesis block needs no signatures, because its hash is in the configuration. */
-    private static CertifiedBlock genesisBlock(Genesis genesis) {
-        ChainState state = ChainState.genesis(genesis);
-        Block block = genesis.block();
-        return new CertifiedBlock(
-                block, new CommitCertificate(0, 0, state.hash(), state.utxo().digest(), List.of()));
     }
 
     /** Reads a snapshot's outputs page by page and accumulates them. */

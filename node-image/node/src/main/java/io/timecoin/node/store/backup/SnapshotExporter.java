@@ -11,6 +11,7 @@ import io.timecoin.node.store.ParallelAccumulator;
 import io.timecoin.node.store.codec.SnapshotFile;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.error.StoreException;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ final class SnapshotExporter {
                         .orElseThrow(() ->
                                 StoreException.noSuchHeight(
                                         directory, height, "its block is not stored"));
-        this.outputs = new HistoricalUtxoSet(directory, store, height);
+        this.outputs = new HistoricalUtxoSet(store, height);
     }
 
     /** Writes the snapshot in verification order, and checks the UTXO set against the certificate. */
@@ -66,7 +67,7 @@ final class SnapshotExporter {
             }
             for (long height : store.membershipChanges(0, Integer.MAX_VALUE)) {
                 if (height < head.height()) {
-                    write(out, at(height));
+                    write(out, store.existingBlock(height));
                 }
             }
         }
@@ -76,7 +77,7 @@ final class SnapshotExporter {
     /** Writes the headers from the one below the head down to the lowest stored block. */
     private void writeHeaders(SnapshotFile.Out out) throws IOException {
         for (long height = head.height() - 1; height >= store.lowest(); height--) {
-            out.writeRecord(Bincode.encode(at(height).block().header()));
+            out.writeRecord(Bincode.encode(store.existingBlock(height).block().header()));
         }
         out.end();
     }
@@ -101,11 +102,5 @@ final class SnapshotExporter {
                             .formatted(head.height()));
         }
         return count;
-    }
-
-    private CertifiedBlock at(long height) {
-        return store.block(height)
-                .orElseThrow(
-                        () -> StoreException.corrupt(directory, "block " + height + " is missing"));
     }
 }

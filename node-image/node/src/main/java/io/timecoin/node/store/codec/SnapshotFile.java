@@ -1,7 +1,9 @@
 package io.timecoin.node.store.codec;
 
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.store.error.StoreException;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -20,7 +22,6 @@ import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Reads and writes the snapshot file format: a magic number, the format version, big-endian numbers and length-prefixed
@@ -40,14 +41,6 @@ public final class SnapshotFile {
     private static final int PREFIX_BYTES = Long.BYTES + Integer.BYTES;
 
     private SnapshotFile() {}
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
-    }
 
     /** Writes content to a snapshot. */
     public interface Content {
@@ -79,7 +72,7 @@ public final class SnapshotFile {
     }
 
     private static void writePart(Path part, Content content) throws IOException {
-        MessageDigest checksum = sha256();
+        MessageDigest checksum = Sha256.newDigest();
         try (FileChannel channel =
                         FileChannel.open(
                                 part,
@@ -159,7 +152,7 @@ public final class SnapshotFile {
     }
 
     private static void checkChecksum(Path file, long content) throws IOException {
-        MessageDigest checksum = sha256();
+        MessageDigest checksum = Sha256.newDigest();
         try (InputStream plain = Files.newInputStream(file);
                 DigestInputStream digested = new DigestInputStream(plain, checksum)) {
             byte[] buffer = new byte[BUFFER];

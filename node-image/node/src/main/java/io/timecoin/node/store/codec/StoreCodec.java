@@ -8,18 +8,15 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
-import io.timecoin.node.store.error.StoreException;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Encodes and decodes the stored values that have no protocol v1 encoding: fields in order and little-endian numbers,
@@ -37,24 +34,6 @@ public final class StoreCodec {
     private static final int ABSENCE_LENGTH = PublicKey.LENGTH + Long.BYTES;
 
     private StoreCodec() {}
-
-    /**
-     * Decodes a stored value.
-     *
-     * @param decoder throws {@link IllegalArgumentException} on malformed input
-     * @throws StoreException naming the value, if it is damaged
-     */
-    public static <T> T decode(
-            Path directory,
-            Supplier<String> what,
-            Bytes image,
-            Function<Bytes, ? extends T> decoder) {
-        try {
-            return decoder.apply(image);
-        } catch (IllegalArgumentException e) {
-            throw StoreException.corrupt(directory, what.get() + ": " + e.getMessage(), e);
-        }
-    }
 
     /** Encodes a height as a key that sorts numerically. */
     public static Bytes key(long height) {

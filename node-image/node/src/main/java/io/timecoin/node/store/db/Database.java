@@ -1,7 +1,21 @@
 package io.timecoin.node.store.db;
 
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.store.db.DatabaseOptions.Use;
 import io.timecoin.node.store.error.StoreException;
+
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
+import org.rocksdb.WriteBatch;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -18,18 +32,6 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.rocksdb.ColumnFamilyDescriptor;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.DBOptions;
-import org.rocksdb.FlushOptions;
-import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Snapshot;
-import org.rocksdb.WriteBatch;
 
 /**
  * Wraps a RocksDB instance with the store's column families, and translates its errors to {@link StoreException}.
@@ -62,8 +64,7 @@ public final class Database implements AutoCloseable {
 
     /** Creates a database. The directory must not exist, but its parent must. */
     public static Database create(Path directory) {
-        RocksDB.loadLibrary();
-        return open(directory, DatabaseOptions.toCreate(), RocksDB::open);
+        return open(directory, Use.CREATE, RocksDB::open);
     }
 
     /**
@@ -71,16 +72,14 @@ public final class Database implements AutoCloseable {
      * #finishBulkLoad}.
      */
     public static Database createForBulkLoad(Path directory) {
-        RocksDB.loadLibrary();
-        return open(directory, DatabaseOptions.toBulkLoad(), RocksDB::open);
+        return open(directory, Use.BULK_LOAD, RocksDB::open);
     }
 
     /** Opens an existing database. Never replaces a damaged one with a new one. */
     public static Database open(Path directory) {
-        RocksDB.loadLibrary();
         requireLog(directory);
         try {
-            return open(directory, DatabaseOptions.toWrite(), RocksDB::open);
+            return open(directory, Use.WRITE, RocksDB::open);
         } catch (StoreException refused) {
             if (refused.reason() != StoreException.Reason.CORRUPT) {
                 throw refused;
@@ -95,7 +94,7 @@ public final class Database implements AutoCloseable {
             TornLog log = TornLog.of(directory).orElseThrow(() -> refused);
             log.truncate();
             try {
-                return open(directory, DatabaseOptions.toWrite(), RocksDB::open);
+                return open(directory, Use.WRITE, RocksDB::open);
             } catch (StoreException e) {
                 log.restore();
                 throw e;
@@ -131,14 +130,13 @@ public final class Database implements AutoCloseable {
      * @return empty if the manifest changed; the caller should retry
      */
     public static Optional<Database> openForReading(Path directory) {
-        RocksDB.loadLibrary();
         return openForReading(directory, RocksDB::openReadOnly);
     }
 
     static Optional<Database> openForReading(Path directory, Opener opening) {
         requireLog(directory);
         Optional<String> files = manifestVersion(directory);
-        Database database = open(directory, DatabaseOptions.toRead(), opening);
+        Database database = open(directory, Use.READ, opening);
         if (files.isPresent() && files.equals(manifestVersion(directory))) {
             return Optional.of(database);
         }
@@ -168,11 +166,12 @@ public final class Database implements AutoCloseable {
                 throws RocksDBException;
     }
 
-    private static Database open(Path directory, DatabaseOptions options, Opener opening) {
-        List<String> families = new ArrayList<>();
+    private static Database open(Path directory, Use use, Opener opening) {
+        RocksDB.loadLibrary();
+        DatabaseOptions options = new DatabaseOptions(use);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
-            families.addAll(options.families(existing(directory, options)));
+            List<String> families = options.families(directory);
             if (families.isEmpty()) {
                 throw new RocksDBException("its list of files cannot be read");
             }
@@ -193,25 +192,17 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** Lists the database's column families, which after a rollback include those of a newer node version. */
-    private static List<String> existing(Path directory, DatabaseOptions options)
-            throws RocksDBException {
-        if (options.creates()) {
-            return List.of();
-        }
-        try (Options plain = new Options()) {
-            return RocksDB.listColumnFamilies(plain, directory.toString()).stream()
-                    .map(name -> new String(name, StandardCharsets.UTF_8))
-                    .toList();
-        }
-    }
-
     /** A key and its value. */
     public record Row(Bytes key, Bytes value) {}
 
     /** Returns a reader of the latest rows. */
     public RowReader rows() {
         return rows;
+    }
+
+    /** Returns the directory that contains the database, which is the one that users know. */
+    Path dataDirectory() {
+        return directory.resolveSibling("");
     }
 
     /** See {@link RowReader#withSnapshot}. */

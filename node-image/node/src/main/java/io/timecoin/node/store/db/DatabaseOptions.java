@@ -1,10 +1,5 @@
 package io.timecoin.node.store.db;
 
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Properties;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -15,10 +10,20 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.VectorMemTableConfig;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteOptions;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Tunes RocksDB for a single writer with little data: a node has about 110 MB in total, blocks arrive every few
@@ -84,10 +89,13 @@ final class DatabaseOptions implements AutoCloseable {
 
     private static final int ALL_FILES = -1;
 
-    private enum Use {
+    enum Use {
         CREATE,
+        /** A bulk load into a new database. */
         BULK_LOAD,
+        /** An existing database that only this process writes. */
         WRITE,
+        /** A database that another process may be writing. */
         READ
     }
 
@@ -105,7 +113,7 @@ final class DatabaseOptions implements AutoCloseable {
     private final ReadOptions reading = new ReadOptions();
     private final WriteOptions writing;
 
-    private DatabaseOptions(Use use) {
+    DatabaseOptions(Use use) {
         this.use = use;
         boolean fills = use == Use.BULK_LOAD;
         writing = fills ? new WriteOptions().setDisableWAL(true) : new WriteOptions().setSync(true);
@@ -178,39 +186,28 @@ final class DatabaseOptions implements AutoCloseable {
         return options;
     }
 
-    /** For a new database. */
-    static DatabaseOptions toCreate() {
-        return new DatabaseOptions(Use.CREATE);
-    }
-
-    /** For a bulk load into a new database. */
-    static DatabaseOptions toBulkLoad() {
-        return new DatabaseOptions(Use.BULK_LOAD);
-    }
-
-    /** For an existing database that only this process writes. */
-    static DatabaseOptions toWrite() {
-        return new DatabaseOptions(Use.WRITE);
-    }
-
-    /** For reading a database that another process may be writing. */
-    static DatabaseOptions toRead() {
-        return new DatabaseOptions(Use.READ);
-    }
-
-    boolean creates() {
+    private boolean creates() {
         return use == Use.CREATE || use == Use.BULK_LOAD;
     }
 
     /** Returns the families to open: all existing ones, as RocksDB requires, plus all known ones when writing. */
-    List<String> families(List<String> existing) {
-        SortedSet<String> families = new TreeSet<>(existing);
+    List<String> families(Path directory) throws RocksDBException {
+        SortedSet<String> families = new TreeSet<>(creates() ? List.of() : existing(directory));
         if (use != Use.READ) {
             for (Column column : Column.values()) {
                 families.add(column.familyName());
             }
         }
         return List.copyOf(families);
+    }
+
+    /** Lists the database's column families, which after a rollback include those of a newer node version. */
+    private static List<String> existing(Path directory) throws RocksDBException {
+        try (Options plain = new Options()) {
+            return RocksDB.listColumnFamilies(plain, directory.toString()).stream()
+                    .map(name -> new String(name, StandardCharsets.UTF_8))
+                    .toList();
+        }
     }
 
     ColumnFamilyDescriptor descriptor(String family) {

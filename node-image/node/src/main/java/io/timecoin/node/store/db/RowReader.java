@@ -3,20 +3,24 @@ package io.timecoin.node.store.db;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.db.Database.Row;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import io.timecoin.node.store.error.StoreException;
+
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads rows of a {@link Database}, either the latest ones or from a snapshot. A column that is missing from a
@@ -62,6 +66,32 @@ public final class RowReader {
         return in(column, family -> Optional.ofNullable(rocks.get(family, options, key.toArray())))
                 .flatMap(Function.identity())
                 .map(Bytes::of);
+    }
+
+    /** Reads and {@linkplain #decode decodes} a value. */
+    public <T> Optional<T> get(
+            Column column, Bytes key, Supplier<String> what, Function<Bytes, ? extends T> decoder) {
+        return get(column, key).map(image -> decode(what, image, decoder));
+    }
+
+    /**
+     * Decodes a stored value.
+     *
+     * @param decoder throws {@link IllegalArgumentException} on malformed input
+     * @throws StoreException naming the value, if it is damaged
+     */
+    public <T> T decode(Supplier<String> what, Bytes image, Function<Bytes, ? extends T> decoder) {
+        try {
+            return decoder.apply(image);
+        } catch (IllegalArgumentException e) {
+            throw StoreException.corrupt(
+                    database.dataDirectory(), what.get() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the error for rows that are missing or contradict each other. */
+    public StoreException corrupt(String what) {
+        return StoreException.corrupt(database.dataDirectory(), what);
     }
 
     /** Reads the existing rows for these keys with one multi-get. */

@@ -7,13 +7,12 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
-import java.nio.file.Path;
+
 import java.util.List;
 import java.util.Optional;
 
 /** Stores and looks up {@link CertificatePage}s. One thread adds pages; any thread may read. */
 public final class CertificatePageTable {
-    private final Path directory;
     private final RowReader rows;
     private long lastNumber;
 
@@ -22,8 +21,7 @@ public final class CertificatePageTable {
 
     private record Page(long number, List<FinalityCertificate> certificates) {}
 
-    public CertificatePageTable(Path directory, RowReader rows) {
-        this.directory = directory;
+    public CertificatePageTable(RowReader rows) {
         this.rows = rows;
         this.lastNumber = RowNumbers.last(rows, Column.APPROVALS);
     }
@@ -55,13 +53,11 @@ public final class CertificatePageTable {
     }
 
     private Optional<Page> read(long number) {
-        return rows.get(Column.APPROVALS, StoreCodec.key(number))
-                .map(image ->
-                        StoreCodec.decode(
-                                directory,
-                                () -> "page " + number + " of certificates",
-                                image,
-                                CertificatePage::decode))
+        return rows.get(
+                        Column.APPROVALS,
+                        StoreCodec.key(number),
+                        () -> "page " + number + " of certificates",
+                        CertificatePage::decode)
                 .map(certificates -> new Page(number, certificates));
     }
 }

@@ -9,16 +9,15 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.finality.api.ReportedPayment;
 import io.timecoin.node.store.codec.LedgerCodec;
-import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
-import java.nio.file.Path;
+
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads and writes {@link Column#REPORTED}: payments by txid, and an index by the parent that each awaits. */
-public record ReportedPaymentTable(Path directory, RowReader rows) {
+public record ReportedPaymentTable(RowReader rows) {
     /** Key prefix, followed by the txid. The value is the transaction, its reporter and its awaited parent. */
     private static final Bytes PAYMENT = Bytes.of((byte) 0);
 
@@ -51,13 +50,11 @@ public record ReportedPaymentTable(Path directory, RowReader rows) {
     }
 
     public Optional<ReportedPayment> find(Hash txid) {
-        return rows.get(Column.REPORTED, key(txid))
-                .map(value ->
-                        StoreCodec.decode(
-                                directory,
-                                () -> "reported payment " + txid,
-                                value,
-                                ReportedPaymentTable::decode));
+        return rows.get(
+                Column.REPORTED,
+                key(txid),
+                () -> "reported payment " + txid,
+                ReportedPaymentTable::decode);
     }
 
     public Optional<Hash> next(Hash awaited, Hash after) {
