@@ -79,8 +79,8 @@ public final class BatchWriter {
             putHashes(commits.stream().map(Write.Commit::block).toList(), adjoining);
         }
         rebuildFor.ifPresent(height -> {
-            writes.delete(Column.META, ChainStore.INDEXED);
-            writes.put(Column.META, ChainStore.REBUILT_FOR, StoreCodec.key(height));
+            writes.delete(Column.META, MetaKeys.INDEXED);
+            writes.put(Column.META, MetaKeys.REBUILT_FOR, StoreCodec.key(height));
         });
         return unindexed;
     }
@@ -121,9 +121,9 @@ public final class BatchWriter {
             case Write.SaveRecovery(RecoveryState state) -> put(state);
             case Write.SaveEvidence(Evidence evidence) -> put(evidence);
             case Write.SaveMissedSlots(long count) ->
-                    writes.put(Column.META, ChainStore.MISSED_SLOTS, StoreCodec.key(count));
+                    writes.put(Column.META, MetaKeys.MISSED_SLOTS, StoreCodec.key(count));
             case Write.SaveAbsences(var absences) ->
-                    writes.put(Column.META, ChainStore.ABSENCES, StoreCodec.ofAbsences(absences));
+                    writes.put(Column.META, MetaKeys.ABSENCES, StoreCodec.ofAbsences(absences));
             // Deferred: only the last of these applies, or all are written together.
             case Write.SaveRecord(Bytes image) -> record = Optional.of(image);
             case Write.SaveBackfilled kept -> old.add(kept.block());
@@ -168,8 +168,8 @@ public final class BatchWriter {
     }
 
     private void putHead(ChainState head) {
-        writes.put(Column.META, ChainStore.HEAD, StoreCodec.ofHead(head));
-        writes.put(Column.META, ChainStore.INDEXED, StoreCodec.key(head.height()));
+        writes.put(Column.META, MetaKeys.HEAD, StoreCodec.ofHead(head));
+        writes.put(Column.META, MetaKeys.INDEXED, StoreCodec.key(head.height()));
     }
 
     private void putBackfilled(List<CertifiedBlock> blocks) {
@@ -191,9 +191,9 @@ public final class BatchWriter {
         if (database.rows().get(Column.CERTIFICATES, key).isEmpty()) {
             put(block.certificate());
         }
-        writes.put(Column.META, ChainStore.PRUNED_BELOW, key);
+        writes.put(Column.META, MetaKeys.PRUNED_BELOW, key);
         if (block.height() < store.baseHeight()) {
-            writes.put(Column.META, ChainStore.BASE_HEIGHT, key);
+            writes.put(Column.META, MetaKeys.BASE_HEIGHT, key);
         }
     }
 
@@ -225,12 +225,12 @@ public final class BatchWriter {
         ChainState head =
                 new ChainState(block.height(), block.hash(), block.header().timestamp(), outputs);
         putHead(head);
-        writes.put(Column.META, ChainStore.MEMBERSHIP, MembershipCodec.write(proven.membership()));
+        writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(proven.membership()));
         for (long change : proven.changes()) {
             writes.put(Column.CHANGES, StoreCodec.key(change), Bytes.EMPTY);
         }
-        writes.put(Column.META, ChainStore.PRUNED_BELOW, height);
-        writes.put(Column.META, ChainStore.BASE_HEIGHT, height);
+        writes.put(Column.META, MetaKeys.PRUNED_BELOW, height);
+        writes.put(Column.META, MetaKeys.BASE_HEIGHT, height);
         BlockHashIndex.putRange(writes, block.height(), block.height());
     }
 }

@@ -37,18 +37,6 @@ import java.util.Optional;
  * <p>Every method throws {@link StoreException} if the store is unusable; the process must then stop.
  */
 public final class ChainStore implements BlockSource, AutoCloseable {
-    /** Key of the height up to which the columns derived from blocks are complete. */
-    static final Bytes INDEXED = Bytes.utf8("indexed");
-
-    /** Key of the membership after the head; absent while it is the genesis membership. */
-    public static final Bytes MEMBERSHIP = Bytes.utf8("membership");
-
-    static final Bytes BASE_HEIGHT = Bytes.utf8("begins");
-    static final Bytes HEAD = Bytes.utf8("head");
-    static final Bytes PRUNED_BELOW = Bytes.utf8("pruned-below");
-    static final Bytes REBUILT_FOR = Bytes.utf8("rebuilt-for");
-    static final Bytes MISSED_SLOTS = Bytes.utf8("missed-slots");
-    static final Bytes ABSENCES = Bytes.utf8("absences");
 
     private final Path directory;
     private final Database database;
@@ -122,25 +110,6 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     /** Wraps a database that the caller opens and closes. */
     public static ChainStore wrap(Path directory, Database database) {
         return new ChainStore(directory, database, StorageFormats.KNOWN, () -> {});
-    }
-
-    /**
-     * Moves the store aside and creates a new one that inherits only the signing state. Nothing is deleted.
-     *
-     * @param forgetVotes continue even if the signing state is unreadable
-     * @return the new location of the old store
-     */
-    public static Path reset(Path directory, StoreIdentity identity, boolean forgetVotes) {
-        try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
-            List<StoreFiles.SigningState> promises =
-                    StoreFiles.readSigningState(directory, forgetVotes);
-            Path aside = StoreFiles.setAside(directory);
-            try (Database database =
-                    StoreFiles.openOrCreate(directory, identity, StorageFormats.KNOWN)) {
-                database.write(writes -> StoreFiles.putSigningState(writes, promises));
-            }
-            return aside;
-        }
     }
 
     /** Loads the state from which the node resumes. */
@@ -302,23 +271,27 @@ public final class ChainStore implements BlockSource, AutoCloseable {
 
     /** Returns the height of the last block that failed to apply and caused a UTXO set rebuild; 0 if none. */
     public long rebuiltFor() {
-        return number(REBUILT_FOR, "the height of the last rebuild").orElse(0L);
+        return number(MetaKeys.REBUILT_FOR, "the height of the last rebuild").orElse(0L);
     }
 
     /** Returns the number of missed slots that this node knows of; 0 if an older version wrote the store. */
     public long missedSlots() {
-        return number(MISSED_SLOTS, "the number of missed slots").orElse(0L);
+        return number(MetaKeys.MISSED_SLOTS, "the number of missed slots").orElse(0L);
     }
 
     /** Returns how long each masternode had been silent, as last stored. */
     public Map<PublicKey, Duration> absences() {
-        return rows.get(Column.META, ABSENCES, () -> "the absences", StoreCodec::toAbsences)
+        return rows.get(
+                        Column.META,
+                        MetaKeys.ABSENCES,
+                        () -> "the absences",
+                        StoreCodec::toAbsences)
                 .orElse(Map.of());
     }
 
     /** Returns the lowest height above genesis with any stored data; above 1 after a snapshot restore. */
     long baseHeight() {
-        return number(BASE_HEIGHT, "the lowest height").orElse(1L);
+        return number(MetaKeys.BASE_HEIGHT, "the lowest height").orElse(1L);
     }
 
     /**
@@ -346,7 +319,7 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     Optional<Long> indexedHeight() {
-        return number(INDEXED, "the indexed height");
+        return number(MetaKeys.INDEXED, "the indexed height");
     }
 
     /**
@@ -370,11 +343,12 @@ public final class ChainStore implements BlockSource, AutoCloseable {
     }
 
     public Optional<ChainState> head() {
-        return rows.get(Column.META, HEAD, () -> "the head", StoreCodec::toHead);
+        return rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead);
     }
 
     private Optional<Membership> membership() {
-        return rows.get(Column.META, MEMBERSHIP, () -> "the masternodes", MembershipCodec::read);
+        return rows.get(
+                Column.META, MetaKeys.MEMBERSHIP, () -> "the masternodes", MembershipCodec::read);
     }
 
     private Optional<ConsensusRecord> consensusRecord() {

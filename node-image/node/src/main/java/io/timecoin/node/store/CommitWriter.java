@@ -13,6 +13,7 @@ import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowWriter;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class CommitWriter {
             writes.put(Column.UNDO, StoreCodec.key(block.height()), LedgerCodec.undo(spent));
         }
         if (membership.isPresent()) {
-            writes.put(Column.META, ChainStore.MEMBERSHIP, MembershipCodec.write(membership.get()));
+            writes.put(Column.META, MetaKeys.MEMBERSHIP, MembershipCodec.write(membership.get()));
             writes.put(Column.CHANGES, StoreCodec.key(block.height()), Bytes.EMPTY);
         }
     }

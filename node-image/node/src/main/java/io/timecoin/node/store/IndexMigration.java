@@ -62,7 +62,7 @@ final class IndexMigration {
                 @Override
                 public void migrate(Database from, RowWriter writes) {
                     from.rows()
-                            .get(Column.META, ChainStore.HEAD)
+                            .get(Column.META, MetaKeys.HEAD)
                             .map(StoreCodec::toHead)
                             .ifPresent(head ->
                                     writes.put(Column.META, LAST, StoreCodec.key(head.height())));

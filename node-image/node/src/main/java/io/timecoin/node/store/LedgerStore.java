@@ -144,7 +144,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
                     values.accept(output.value());
                 });
         ChainState head =
-                rows.get(Column.META, ChainStore.HEAD, () -> "the head", StoreCodec::toHead)
+                rows.get(Column.META, MetaKeys.HEAD, () -> "the head", StoreCodec::toHead)
                         .orElseThrow(() -> rows.corrupt("there is no head"));
         return new UtxoSetSummary(
                 head.height(), head.hash(), values.getCount(), values.getSum(), hash.end());
@@ -202,7 +202,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     long lowest() {
         return rows.get(
                         Column.META,
-                        ChainStore.PRUNED_BELOW,
+                        MetaKeys.PRUNED_BELOW,
                         () -> "the pruned height",
                         StoreCodec::toHeight)
                 .orElse(1L);

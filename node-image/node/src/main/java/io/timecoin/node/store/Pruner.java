@@ -51,7 +51,7 @@ final class Pruner {
             }
             deleteDecided(writes, ledger);
             deletePages(writes, from, height);
-            writes.put(Column.META, ChainStore.PRUNED_BELOW, StoreCodec.key(height));
+            writes.put(Column.META, MetaKeys.PRUNED_BELOW, StoreCodec.key(height));
         });
     }
 

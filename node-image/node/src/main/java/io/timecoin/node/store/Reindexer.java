@@ -57,12 +57,12 @@ final class Reindexer {
     /** Replays all blocks up to the head. The derived data is marked as incomplete until that has finished. */
     void run(ChainState head) {
         database.write(writes -> {
-            writes.delete(Column.META, ChainStore.INDEXED);
+            writes.delete(Column.META, MetaKeys.INDEXED);
             writes.delete(Column.META, IndexBacklog.KEY);
             BlockHashIndex.invalidate(writes);
         });
         Column.derived().forEach(database::clear);
-        database.write(writes -> writes.delete(Column.META, ChainStore.MEMBERSHIP));
+        database.write(writes -> writes.delete(Column.META, MetaKeys.MEMBERSHIP));
         List<Step> steps = new ArrayList<>();
         long bytes = 0;
         for (long height = 0; height <= head.height(); height++) {
@@ -78,8 +78,8 @@ final class Reindexer {
         ChainState rebuilt =
                 new ChainState(head.height(), head.hash(), head.timestamp(), accumulator);
         database.write(writes -> {
-            writes.put(Column.META, ChainStore.HEAD, StoreCodec.ofHead(rebuilt));
-            writes.put(Column.META, ChainStore.INDEXED, StoreCodec.key(head.height()));
+            writes.put(Column.META, MetaKeys.HEAD, StoreCodec.ofHead(rebuilt));
+            writes.put(Column.META, MetaKeys.INDEXED, StoreCodec.key(head.height()));
         });
     }
 

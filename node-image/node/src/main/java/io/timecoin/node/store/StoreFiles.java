@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.error.StoreException;
 
@@ -64,6 +65,23 @@ public final class StoreFiles {
         } catch (StoreException e) {
             database.close();
             throw e;
+        }
+    }
+
+    /**
+     * Moves the store aside and creates a new one that inherits only the signing state. Nothing is deleted.
+     *
+     * @param forgetVotes continue even if the signing state is unreadable
+     * @return the new location of the old store
+     */
+    public static Path reset(Path directory, StoreIdentity identity, boolean forgetVotes) {
+        try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
+            List<SigningState> promises = readSigningState(directory, forgetVotes);
+            Path aside = setAside(directory);
+            try (Database database = openOrCreate(directory, identity, StorageFormats.KNOWN)) {
+                database.write(writes -> putSigningState(writes, promises));
+            }
+            return aside;
         }
     }
 

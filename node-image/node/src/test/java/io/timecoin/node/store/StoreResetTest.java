@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.store.error.StoreException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class StoreResetTest {
     @TempDir private Path directory;
@@ -34,7 +36,7 @@ class StoreResetTest {
         ConsensusRecord record = TestChain.record(1);
         fill(record);
 
-        Path aside = ChainStore.reset(directory, chain.identity(), false);
+        Path aside = StoreFiles.reset(directory, chain.identity(), false);
 
         assertThat(aside).isNotEmptyDirectory();
         try (ChainStore store = open()) {
@@ -50,13 +52,13 @@ class StoreResetTest {
         fill(TestChain.record(1));
         Files.delete(directory.resolve("chain/CURRENT"));
 
-        assertThatThrownBy(() -> ChainStore.reset(directory, chain.identity(), false))
+        assertThatThrownBy(() -> StoreFiles.reset(directory, chain.identity(), false))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("might double-sign")
                 .hasMessageContaining("--forget-votes");
         assertThat(directory.resolve("chain")).isNotEmptyDirectory();
 
-        ChainStore.reset(directory, chain.identity(), true);
+        StoreFiles.reset(directory, chain.identity(), true);
 
         try (ChainStore store = open()) {
             assertThat(store.load().consensusRecord()).isEmpty();
@@ -67,8 +69,8 @@ class StoreResetTest {
     void aSecondResetKeepsTheFirstOnesData() {
         fill(TestChain.record(1));
 
-        Path first = ChainStore.reset(directory, chain.identity(), false);
-        Path second = ChainStore.reset(directory, chain.identity(), false);
+        Path first = StoreFiles.reset(directory, chain.identity(), false);
+        Path second = StoreFiles.reset(directory, chain.identity(), false);
 
         assertThat(first).isNotEqualTo(second).isNotEmptyDirectory();
     }
@@ -78,14 +80,14 @@ class StoreResetTest {
         try (ChainStore store = open()) {
             assertThat(store.load().head()).isEmpty();
 
-            assertThatThrownBy(() -> ChainStore.reset(directory, chain.identity(), true))
+            assertThatThrownBy(() -> StoreFiles.reset(directory, chain.identity(), true))
                     .hasMessageContaining("another process");
         }
     }
 
     @Test
     void nothingIsResetWhereThereIsNothing() {
-        assertThatThrownBy(() -> ChainStore.reset(directory, chain.identity(), true))
+        assertThatThrownBy(() -> StoreFiles.reset(directory, chain.identity(), true))
                 .hasMessageContaining("there is no store");
     }
 }

@@ -5,18 +5,21 @@ import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.GenesisBootstrap;
 import io.timecoin.node.app.runtime.LoopClock;
 import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.backup.Backup;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.DoubleConsumer;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.DoubleConsumer;
 
 /** Base class of the commands that work on the data directory named by the configuration. */
 public abstract class DataCommand implements Callable<Integer> {
@@ -166,7 +169,7 @@ public abstract class DataCommand implements Callable<Integer> {
 
         @Override
         String execute(NodeSetup setup, Path directory) {
-            Path aside = ChainStore.reset(directory, setup.identity(), votes.areForgotten());
+            Path aside = StoreFiles.reset(directory, setup.identity(), votes.areForgotten());
             return "the old data is in " + aside + "; the next start syncs from scratch";
         }
     }

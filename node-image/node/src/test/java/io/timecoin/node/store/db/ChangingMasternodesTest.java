@@ -12,10 +12,15 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.store.ChainStore;
+import io.timecoin.node.store.MetaKeys;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
 import io.timecoin.node.store.error.StoreException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,8 +29,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A chain on which a second masternode has joined with block 2. */
 class ChangingMasternodesTest {
@@ -81,7 +84,7 @@ class ChangingMasternodesTest {
             assertThat(store.load().membership()).contains(chain.membership());
         }
         try (Database database = Database.open(backup.resolve("chain"))) {
-            database.write(writes -> writes.delete(Column.META, ChainStore.MEMBERSHIP));
+            database.write(writes -> writes.delete(Column.META, MetaKeys.MEMBERSHIP));
         }
         assertThatThrownBy(() ->
                         Backup.restore(backup, elsewhere, chain.identity(), chain.proof(), false))
@@ -120,7 +123,7 @@ class ChangingMasternodesTest {
             assertThat(store.load().membership()).contains(chain.membership());
         }
         try (Database database = Database.open(data().resolve("chain"))) {
-            database.write(writes -> writes.delete(Column.META, ChainStore.MEMBERSHIP));
+            database.write(writes -> writes.delete(Column.META, MetaKeys.MEMBERSHIP));
             database.clear(Column.CHANGES);
         }
 

@@ -9,16 +9,19 @@ import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.StorageFormats;
+import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
 import io.timecoin.node.store.codec.StoreCodec;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The store of a closed chain that was recovered, and its copies. */
 class RecoveredStoreTest {
@@ -85,7 +88,7 @@ class RecoveredStoreTest {
     void aStatementSurvivesAReset() {
         RecoveryState declared = declared();
 
-        ChainStore.reset(data(), chain.identity(), false);
+        StoreFiles.reset(data(), chain.identity(), false);
 
         try (ChainStore store = ChainStore.open(data(), chain.identity())) {
             assertThat(store.ledger().recovery()).isEqualTo(declared);
