@@ -2,6 +2,7 @@ package io.timecoin.node.net;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -75,10 +76,6 @@ public final class SocketStats {
     }
 
     private LongAdder adder(DropReason reason) {
-        LongAdder adder = dropped.get(reason);
-        if (adder == null) {
-            throw new IllegalStateException("every reason is counted, " + reason + " is not");
-        }
-        return adder;
+        return Objects.requireNonNull(dropped.get(reason));
     }
 }

@@ -1,6 +1,7 @@
 package io.timecoin.node.rpc;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.api.OpenRpc;
 import io.timecoin.node.finality.Finality;
@@ -14,38 +15,25 @@ import io.timecoin.node.rpc.methods.NodeQuery.Finalization;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
+
 import java.util.List;
 import java.util.Map;
 
 /** Defines the HTTP routes of the RPC port (api.md, Status). */
-final class Endpoints {
+record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
     /** The Prometheus text format, which every Prometheus version accepts. */
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final NodeQuery node;
-    private final PrometheusMeterRegistry registry;
-
-    private Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
-        this.node = node;
-        this.registry = registry;
-    }
-
-    static List<Route> of(
-            NodeQuery node, PrometheusMeterRegistry registry, JsonRpcEndpoint jsonRpc) {
-        Endpoints endpoints = new Endpoints(node, registry);
+    List<Route> routes(JsonRpcEndpoint jsonRpc) {
         return List.of(
                 open("/", _ -> Dashboard.page()),
-                open("/status", _ -> endpoints.status()),
-                open("/consensus_info", _ -> endpoints.consensus()),
-                probe("/health/live", _ -> endpoints.live()),
-                probe("/health/ready", _ -> endpoints.ready()),
-                open("/metrics", _ -> endpoints.metrics()),
+                open("/status", _ -> status()),
+                open("/consensus_info", _ -> consensus()),
+                probe("/health/live", _ -> live()),
+                probe("/health/ready", _ -> ready()),
+                open("/metrics", _ -> metrics()),
                 open("/openrpc.json", _ -> Response.json(200, OpenRpc.read().document())),
-                new Route(
-                        "POST",
-                        "/finalize",
-                        Audience.TRUSTED,
-                        available(_ -> endpoints.finalizeVersion())),
+                new Route("POST", "/finalize", Audience.TRUSTED, available(_ -> finalizeVersion())),
                 calls("/", jsonRpc),
                 calls("/rpc", jsonRpc));
     }

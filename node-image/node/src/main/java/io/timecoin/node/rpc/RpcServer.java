@@ -10,21 +10,17 @@ import io.timecoin.node.rpc.http.Router;
 import io.timecoin.node.rpc.http.SocketRoute;
 import io.timecoin.node.rpc.methods.NodeQuery;
 import io.timecoin.node.rpc.tls.ServerCertificate;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Serves a node's RPC port: {@code /status}, {@code /health}, {@code /metrics} and JSON-RPC (api.md, Status). */
-public final class RpcServer implements AutoCloseable {
-    private final HttpServer server;
-
-    private RpcServer(HttpServer server) {
-        this.server = server;
-    }
+/** Starts the server of a node's RPC port: {@code /status}, {@code /health}, {@code /metrics} and JSON-RPC (api.md, Status). */
+public final class RpcServer {
+    private RpcServer() {}
 
     /**
      * Starts the server.
@@ -32,17 +28,17 @@ public final class RpcServer implements AutoCloseable {
      * @param feed the source of notifications for subscribers
      * @throws IOException if the address cannot be bound; the message names it, the cause and the fix
      */
-    public static RpcServer start(
+    public static HttpServer start(
             RpcSettings settings, NodeQuery node, NoticeFeed feed, PrometheusMeterRegistry registry)
             throws IOException {
         JsonRpcEndpoint jsonRpc = new JsonRpcEndpoint(settings, node, feed);
         Router router =
                 new Router(
-                        Endpoints.of(node, registry, jsonRpc),
+                        new Endpoints(node, registry).routes(jsonRpc),
                         List.of(new SocketRoute("/ws", jsonRpc::open)),
                         settings.access());
-        RpcServer rpc = listen(settings.listen(), settings.limits(), router, settings.tls());
-        Gauge.builder("time.node.rpc.buffered", rpc.server::bufferedBytes)
+        HttpServer rpc = listen(settings.listen(), settings.limits(), router, settings.tls());
+        Gauge.builder("time.node.rpc.buffered", rpc::bufferedBytes)
                 .description("Bytes of requests and answers that are buffered for clients")
                 .baseUnit("bytes")
                 .register(registry);
@@ -55,7 +51,7 @@ public final class RpcServer implements AutoCloseable {
      * @param reason a human-readable explanation of the wait
      * @throws IOException as {@link #start}
      */
-    public static RpcServer startWaiting(InetSocketAddress listen, String reason)
+    public static HttpServer startWaiting(InetSocketAddress listen, String reason)
             throws IOException {
         AccessControl nobody = new AccessControl(List.of(), Set.of());
         return listen(
@@ -65,14 +61,14 @@ public final class RpcServer implements AutoCloseable {
                 Optional::empty);
     }
 
-    private static RpcServer listen(
+    private static HttpServer listen(
             InetSocketAddress address,
             HttpLimits limits,
             Router router,
             Supplier<Optional<ServerCertificate>> tls)
             throws IOException {
         try {
-            return new RpcServer(HttpServer.start(address, limits, router, tls));
+            return HttpServer.start(address, limits, router, tls);
         } catch (IOException e) {
             throw new IOException(
                     "RPC "
@@ -80,21 +76,5 @@ public final class RpcServer implements AutoCloseable {
                             + ". Stop the program that holds the port, or configure another.",
                     e);
         }
-    }
-
-    /** Returns the bound address, with the actual port. */
-    public InetSocketAddress address() {
-        return server.address();
-    }
-
-    /** See {@link HttpServer#drain}. */
-    public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
-        server.drain(atLeast, atMost);
-    }
-
-    /** Stops listening and closes all connections; requests in progress are interrupted. */
-    @Override
-    public void close() {
-        server.close();
     }
 }

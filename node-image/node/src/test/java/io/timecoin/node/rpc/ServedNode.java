@@ -10,6 +10,7 @@ import io.timecoin.node.rpc.feed.NoticeFeed;
 import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.rpc.http.HttpLimits;
+import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.rpc.http.Json;
 
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +44,7 @@ abstract class ServedNode {
     final Path folder;
     final BearerToken cookie;
     final Path cookieFile;
-    private RpcServer server;
+    private HttpServer server;
 
     ServedNode(Path folder) throws IOException {
         this.folder = folder;
@@ -52,7 +53,7 @@ abstract class ServedNode {
         server = start(Duration.ofSeconds(30));
     }
 
-    private RpcServer start(Duration answerTimeout) throws IOException {
+    private HttpServer start(Duration answerTimeout) throws IOException {
         HttpLimits usual = HttpLimits.DEFAULT;
         HttpLimits limits =
                 new HttpLimits(
@@ -105,7 +106,7 @@ abstract class ServedNode {
         server = start(answerTimeout);
     }
 
-    final RpcServer server() {
+    final HttpServer server() {
         return server;
     }
 

@@ -12,6 +12,7 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.rpc.feed.NoticeFeed;
 import io.timecoin.node.rpc.http.BearerToken;
+import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.rpc.http.Json;
 
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ class WebSocketTest {
             new NotificationPublisher(feed, NetworkType.TESTNET, _ -> Optional.empty());
     private final HttpClient http = HttpClient.newHttpClient();
     private final Path cookieFile;
-    private final RpcServer server;
+    private final HttpServer server;
 
     WebSocketTest(@TempDir Path folder) throws IOException {
         BearerToken cookie = Cookie.create(folder);

@@ -13,6 +13,7 @@ import io.timecoin.node.log.NodeLog;
 import io.timecoin.node.net.NetworkSettings;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.rpc.RpcServer;
+import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.store.error.FileErrors;
 import io.timecoin.node.wire.Capability;
 
@@ -57,7 +58,7 @@ public final class GenesisBootstrap {
     private static Genesis fetch(NodeConfig config, SetupFiles files, Hash wanted, LoopClock clock)
             throws ConfigException, IOException, InterruptedException {
         try (CloseStack open = new CloseStack()) {
-            RpcServer rpc =
+            HttpServer rpc =
                     RpcServer.startWaiting(
                             config.rpc().listen().toSocket(),
                             "asking the peers for the genesis " + wanted);

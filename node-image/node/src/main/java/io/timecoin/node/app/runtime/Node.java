@@ -34,6 +34,7 @@ import io.timecoin.node.rpc.feed.NoticeFeed;
 import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.rpc.http.HttpLimits;
+import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.node.status.NodeStatus;
@@ -66,14 +67,14 @@ public final class Node implements AutoCloseable {
     private final EventLoop loop;
     private final NodeQueries queries;
     private final InetSocketAddress p2pAddress;
-    private final RpcServer rpc;
+    private final HttpServer rpc;
 
     private Node(
             CloseStack open,
             EventLoop loop,
             NodeQueries queries,
             InetSocketAddress p2pAddress,
-            RpcServer rpc) {
+            HttpServer rpc) {
         this.open = open;
         this.loop = loop;
         this.queries = queries;
@@ -178,7 +179,7 @@ public final class Node implements AutoCloseable {
                         submissions,
                         recoveryRequests,
                         gateway.inbox());
-        RpcServer rpc =
+        HttpServer rpc =
                 RpcServer.start(
                         rpcSettings(setup, Cookie.create(config.dataDir())),
                         queries,
@@ -363,7 +364,7 @@ public final class Node implements AutoCloseable {
         loop.requestShutdown(grace);
     }
 
-    /** See {@link RpcServer#drain}. */
+    /** See {@link HttpServer#drain}. */
     public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
         rpc.drain(atLeast, atMost);
     }

@@ -1,7 +1,9 @@
 package io.timecoin.node.rpc.jsonrpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.node.crypto.Hash;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -83,12 +85,7 @@ public final class Parameters {
 
     /** Returns a required block height: a non-negative integer. */
     public long height(String name) throws CallException {
-        JsonNode value = required(name);
-        if (!value.isIntegralNumber()) {
-            throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    name + " must be a whole number, not a " + typeOf(value));
-        }
+        JsonNode value = integer(name);
         if (!value.canConvertToLong() || value.longValue() < 0) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE, name + " must be the height of a block, not " + value);
@@ -118,21 +115,26 @@ public final class Parameters {
     /** Returns an optional integer parameter within inclusive bounds. */
     public long optionalLong(String name, long otherwise, long least, long most)
             throws CallException {
-        JsonNode value = byName.get(name);
-        if (value == null) {
+        if (!has(name)) {
             return otherwise;
         }
-        if (!value.isIntegralNumber()) {
-            throw new CallException(
-                    ErrorCode.INVALID_PARAMETER,
-                    name + " must be a whole number, not a " + typeOf(value));
-        }
+        JsonNode value = integer(name);
         if (!value.canConvertToLong() || value.longValue() < least || value.longValue() > most) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
                     name + " must be from " + least + " to " + most + ", not " + value);
         }
         return value.longValue();
+    }
+
+    private JsonNode integer(String name) throws CallException {
+        JsonNode value = required(name);
+        if (!value.isIntegralNumber()) {
+            throw new CallException(
+                    ErrorCode.INVALID_PARAMETER,
+                    name + " must be a whole number, not a " + typeOf(value));
+        }
+        return value;
     }
 
     /** Returns an optional boolean parameter. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
@@ -16,6 +17,7 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.query.TransactionLocation;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -23,22 +25,15 @@ import java.util.Optional;
  * Implements Bitcoin Core methods that explorers, wallets and exporters call but the reference node lacks. Names and
  * result formats follow Bitcoin Core wherever they apply to this chain.
  */
-final class BitcoinMethods {
+record BitcoinMethods(NodeQuery node) {
     private static final int MAX_TARGET = 1_008;
 
-    private final NodeQuery node;
-
-    private BitcoinMethods(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node) {
-        BitcoinMethods methods = new BitcoinMethods(node);
+    List<Method> methods() {
         return List.of(
-                new Method("getbestblockhash", List.of(), _ -> methods.bestHash()),
-                new Method("getchaintips", List.of(), _ -> methods.tips()),
-                new Method("getconnectioncount", List.of(), _ -> methods.connections()),
-                new Method("gettxout", List.of("txid", "n", "include_mempool"), methods::output),
+                new Method("getbestblockhash", List.of(), _ -> bestHash()),
+                new Method("getchaintips", List.of(), _ -> tips()),
+                new Method("getconnectioncount", List.of(), _ -> connections()),
+                new Method("gettxout", List.of("txid", "n", "include_mempool"), this::output),
                 new Method(
                         "estimatesmartfee",
                         List.of("conf_target", "estimate_mode"),

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
@@ -18,36 +19,30 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Implements the block methods of api.md, correcting the reference node's values (protocol.md, Reference nodes). */
-final class ChainMethods {
+record ChainMethods(NodeQuery node) {
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
 
     /** Maximum heights per response; a client pages by passing the last one as {@code above}. */
     private static final int MAX_CHANGES = 1_000;
 
-    private final NodeQuery node;
-
-    private ChainMethods(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node) {
-        ChainMethods chain = new ChainMethods(node);
+    List<Method> methods() {
         return List.of(
-                new Method("getblockchaininfo", List.of(), _ -> chain.info()),
-                new Method("getblockcount", List.of(), _ -> chain.count()),
-                new Method("getblockhash", List.of("height"), chain::hash),
-                new Method("getblock", List.of("block", "verbosity"), chain::block),
-                new Method("getrawblock", List.of("height"), chain::raw),
-                new Method("getmembershipchanges", List.of("above"), chain::changes),
+                new Method("getblockchaininfo", List.of(), _ -> info()),
+                new Method("getblockcount", List.of(), _ -> count()),
+                new Method("getblockhash", List.of("height"), this::hash),
+                new Method("getblock", List.of("block", "verbosity"), this::block),
+                new Method("getrawblock", List.of("height"), this::raw),
+                new Method("getmembershipchanges", List.of("above"), this::changes),
                 new Method("getrules", List.of(), _ -> StatusCodec.toTree(node.status().rules())),
-                new Method("getgenesis", List.of(), _ -> chain.genesis()),
-                new Method("getblockproof", List.of("height"), chain::proof));
+                new Method("getgenesis", List.of(), _ -> genesis()),
+                new Method("getblockproof", List.of("height"), this::proof));
     }
 
     private JsonNode info() throws InterruptedException {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.OutPoint;
@@ -11,19 +12,23 @@ import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.query.TransactionLocation;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Implements the methods for balances, unspent outputs and address history (api.md). */
-final class CoinMethods {
+record CoinMethods(NodeQuery node) {
     /** Maximum addresses per call; a larger wallet needs several calls. */
     private static final int MAX_ADDRESSES = 1_000;
 
@@ -33,18 +38,9 @@ final class CoinMethods {
     private static final int DEFAULT_HISTORY = 50;
     private static final int MAX_HISTORY = 1_000;
 
-    private final NodeQuery node;
-    private final LedgerView ledger;
-
-    private CoinMethods(NodeQuery node) {
-        this.node = node;
-        this.ledger = new LedgerView(node);
-    }
-
-    static List<Method> of(NodeQuery node) {
-        CoinMethods coins = new CoinMethods(node);
+    List<Method> methods() {
         return List.of(
-                new Method("getbalance", List.of("address"), coins::balance),
+                new Method("getbalance", List.of("address"), this::balance),
                 new Method(
                         "listunspent",
                         List.of(
@@ -54,11 +50,9 @@ final class CoinMethods {
                                 "limit",
                                 "after",
                                 "include_unspendable"),
-                        coins::unspent),
+                        this::unspent),
                 new Method(
-                        "getaddresshistory",
-                        List.of("address", "limit", "before"),
-                        coins::history));
+                        "getaddresshistory", List.of("address", "limit", "before"), this::history));
     }
 
     /** Returns the balance of an address, by default the node's own. The reference node sums all addresses. */
@@ -68,7 +62,7 @@ final class CoinMethods {
                         ? address(parameters.text("address"), node)
                         : node.ownAddress().toString();
         long sum =
-                ledger.outputs(
+                outputs(
                         Set.of(address),
                         Optional.empty(),
                         outputs ->
@@ -93,7 +87,7 @@ final class CoinMethods {
                         : Optional.empty();
         long head = node.status().chain().height();
         List<ObjectNode> page =
-                ledger.outputs(
+                outputs(
                         addresses,
                         after,
                         outputs ->
@@ -104,6 +98,30 @@ final class CoinMethods {
                                         .map(Unspent::toJson)
                                         .toList());
         return Json.array().addAll(page);
+    }
+
+    /**
+     * Streams a consistent snapshot of the addresses' outputs that no final transaction spends.
+     *
+     * @param after the last output of the previous page
+     */
+    private <T> T outputs(
+            Set<String> addresses,
+            Optional<OutPoint> after,
+            Function<Stream<OwnedOutputs.Owned>, T> use)
+            throws InterruptedException {
+        List<PendingView> pending = node.finality(finality -> finality.contents().pending());
+        Set<OutPoint> collateral = node.collateral();
+        return node.ledger()
+                .withSnapshot(ledger ->
+                        use.apply(
+                                new OwnedOutputs(
+                                                ledger,
+                                                addresses,
+                                                pending,
+                                                collateral,
+                                                node.genesis().type())
+                                        .after(after)));
     }
 
     private Unspent confirmed(OwnedOutputs.Owned output, long head) {

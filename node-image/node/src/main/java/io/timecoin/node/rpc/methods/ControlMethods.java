@@ -3,27 +3,23 @@ package io.timecoin.node.rpc.methods;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+
 import io.timecoin.api.OpenRpc;
 import io.timecoin.node.rpc.jsonrpc.Method;
+
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Implements {@code uptime}, {@code stop} and {@code rpc.discover}. */
-final class ControlMethods {
-    private final NodeQuery node;
+record ControlMethods(NodeQuery node) {
 
-    private ControlMethods(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node, Predicate<String> served) {
-        ControlMethods control = new ControlMethods(node);
+    List<Method> methods(Predicate<String> served) {
         // Loaded on demand, to keep startup under a second.
         Supplier<JsonNode> document = () -> OpenRpc.read().document(served);
         return List.of(
-                new Method("uptime", List.of(), _ -> control.uptime()),
-                new Method("stop", List.of(), _ -> control.stop()),
+                new Method("uptime", List.of(), _ -> uptime()),
+                new Method("stop", List.of(), _ -> stop()),
                 new Method("rpc.discover", List.of(), _ -> document.get()));
     }
 

@@ -2,6 +2,7 @@ package io.timecoin.node.rpc.methods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
@@ -10,21 +11,16 @@ import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
+
 import java.util.List;
 
 /** Implements the methods for finality certificates and UTXO states. */
-final class FinalityMethods {
-    private final NodeQuery node;
+record FinalityMethods(NodeQuery node) {
 
-    private FinalityMethods(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node) {
-        FinalityMethods finality = new FinalityMethods(node);
+    List<Method> methods() {
         return List.of(
-                new Method("getfinalityproof", List.of("txid"), finality::proof),
-                new Method("getutxostate", List.of("txid", "vout"), finality::state));
+                new Method("getfinalityproof", List.of("txid"), this::proof),
+                new Method("getutxostate", List.of("txid", "vout"), this::state));
     }
 
     private JsonNode proof(Parameters parameters) throws CallException, InterruptedException {

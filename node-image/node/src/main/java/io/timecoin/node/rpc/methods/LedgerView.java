@@ -1,10 +1,7 @@
 package io.timecoin.node.rpc.methods;
 
-import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.Address;
-import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.OutputOwner;
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
@@ -12,44 +9,15 @@ import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
-import io.timecoin.node.store.query.TransactionLocation;
-import java.util.List;
+
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Provides a view of outputs and transactions that overlays the mempool on the chain. */
-public record LedgerView(NodeQuery node) {
-    /** A transaction in a block. */
-    record Confirmed(Transaction transaction, Block block) {}
-
-    /**
-     * Streams a consistent snapshot of the addresses' outputs that no final transaction spends.
-     *
-     * @param after the last output of the previous page
-     */
-    <T> T outputs(
-            Set<String> addresses,
-            Optional<OutPoint> after,
-            Function<Stream<OwnedOutputs.Owned>, T> use)
-            throws InterruptedException {
-        List<PendingView> pending = node.finality(finality -> finality.contents().pending());
-        Set<OutPoint> collateral = node.collateral();
-        return node.ledger()
-                .withSnapshot(money ->
-                        use.apply(
-                                new OwnedOutputs(
-                                                money,
-                                                addresses,
-                                                pending,
-                                                collateral,
-                                                node.genesis().type())
-                                        .after(after)));
-    }
+/** Finds the senders, recipients and amounts of transactions. */
+public final class LedgerView {
+    private LedgerView() {}
 
     /** Returns the distinct addresses that signed these inputs. */
     public static Stream<String> senders(Stream<TxInput> inputs, NetworkType network) {
@@ -65,13 +33,6 @@ public record LedgerView(NodeQuery node) {
                         instanceof MembershipRecord.Join join
                 ? Optional.of(join.member())
                 : Optional.empty();
-    }
-
-    /** Returns the transaction at a position in the chain; empty if this node does not have the block. */
-    Optional<Confirmed> at(TransactionLocation location) throws InterruptedException {
-        return node.block(location.height())
-                .map(CertifiedBlock::block)
-                .map(block -> new Confirmed(block.transactions().get(location.index()), block));
     }
 
     /** Returns the amount that a transaction pays to an address, in units of 10^-8 TIME. */

@@ -3,6 +3,7 @@ package io.timecoin.node.rpc.methods;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
@@ -16,6 +17,7 @@ import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.status.NodeStatus;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,24 +26,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Implements the methods for masternodes, heartbeats and evidence (api.md). */
-final class MasternodeMethods {
+record MasternodeMethods(NodeQuery node) {
     private static final double PERCENT = 100;
 
-    private final NodeQuery node;
-
-    private MasternodeMethods(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node) {
-        MasternodeMethods masternodes = new MasternodeMethods(node);
+    List<Method> methods() {
         return List.of(
-                new Method("masternodelist", List.of(), _ -> masternodes.list()),
-                new Method("getmasternode", List.of("public_key"), masternodes::registered),
-                new Method("masternodestatus", List.of(), _ -> masternodes.own()),
-                new Method("getattestationstats", List.of(), _ -> masternodes.attestations()),
-                new Method("getevidence", List.of(), _ -> masternodes.evidence()),
-                new Method("getconsensusinfo", List.of(), _ -> masternodes.consensus()));
+                new Method("masternodelist", List.of(), _ -> list()),
+                new Method("getmasternode", List.of("public_key"), this::registered),
+                new Method("masternodestatus", List.of(), _ -> own()),
+                new Method("getattestationstats", List.of(), _ -> attestations()),
+                new Method("getevidence", List.of(), _ -> evidence()),
+                new Method("getconsensusinfo", List.of(), _ -> consensus()));
     }
 
     /** Also finds a masternode whose registration is queued or still in the mempool. */

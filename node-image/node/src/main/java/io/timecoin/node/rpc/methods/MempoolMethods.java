@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeException;
@@ -17,25 +18,19 @@ import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
+
 import java.util.List;
 
 /** Implements the methods that submit transactions and inspect the mempool (api.md). */
-final class MempoolMethods {
+record MempoolMethods(NodeQuery node) {
     /** In bytes. The reference node reports this limit without enforcing it, and clients expect the field. */
     private static final long MAX_MEMPOOL = 300_000_000;
 
-    private final NodeQuery node;
-
-    private MempoolMethods(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node) {
-        MempoolMethods mempool = new MempoolMethods(node);
+    List<Method> methods() {
         return List.of(
-                new Method("sendrawtransaction", List.of("hex"), (Method.Pipelined) mempool::send),
-                new Method("getrawmempool", List.of("verbose"), mempool::list),
-                new Method("getmempoolinfo", List.of(), _ -> mempool.info()));
+                new Method("sendrawtransaction", List.of("hex"), (Method.Pipelined) this::send),
+                new Method("getrawmempool", List.of("verbose"), this::list),
+                new Method("getmempoolinfo", List.of(), _ -> info()));
     }
 
     private Method.Result send(Parameters parameters) throws CallException {

@@ -1,6 +1,7 @@
 package io.timecoin.node.rpc.methods;
 
 import io.timecoin.node.rpc.jsonrpc.Method;
+
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -16,18 +17,18 @@ public final class Methods {
      */
     public static List<Method> of(NodeQuery node, Predicate<String> served) {
         return Stream.of(
-                        ChainMethods.of(node),
-                        CoinMethods.of(node),
-                        TransferMethod.of(node),
+                        new ChainMethods(node).methods(),
+                        new CoinMethods(node).methods(),
+                        new TransferMethod(node).methods(),
                         OutputSetMethod.of(node),
-                        TransactionMethods.of(node),
-                        MempoolMethods.of(node),
-                        FinalityMethods.of(node),
-                        BitcoinMethods.of(node),
-                        NetworkMethods.of(node),
-                        MasternodeMethods.of(node),
+                        new TransactionMethods(node).methods(),
+                        new MempoolMethods(node).methods(),
+                        new FinalityMethods(node).methods(),
+                        new BitcoinMethods(node).methods(),
+                        new NetworkMethods(node).methods(),
+                        new MasternodeMethods(node).methods(),
                         RecoveryMethods.of(node),
-                        ControlMethods.of(node, served))
+                        new ControlMethods(node).methods(served))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
@@ -14,6 +15,7 @@ import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.status.NodeStatus;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,26 +25,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Implements the methods for network information, peers and address validation (api.md). */
-final class NetworkMethods {
+record NetworkMethods(NodeQuery node) {
     /** The Bitcoin service flags that the reference node advertises; clients expect the field. */
     private static final String SERVICES = "0000000000000409";
 
     private static final Pattern RELEASE =
             Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})\\.([0-9]{1,4})");
 
-    private final NodeQuery node;
-
-    private NetworkMethods(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node) {
-        NetworkMethods network = new NetworkMethods(node);
+    List<Method> methods() {
         return List.of(
-                new Method("getnetworkinfo", List.of(), _ -> network.info()),
-                new Method("getjoinline", List.of(), _ -> network.joinLine()),
-                new Method("getpeerinfo", List.of(), _ -> network.peers()),
-                new Method("validateaddress", List.of("address"), network::validateAddress));
+                new Method("getnetworkinfo", List.of(), _ -> info()),
+                new Method("getjoinline", List.of(), _ -> joinLine()),
+                new Method("getpeerinfo", List.of(), _ -> peers()),
+                new Method("validateaddress", List.of("address"), this::validateAddress));
     }
 
     private JsonNode joinLine() throws InterruptedException {

@@ -2,6 +2,8 @@ package io.timecoin.node.rpc.methods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.PendingView;
 import io.timecoin.node.rpc.jsonrpc.CallException;
@@ -9,22 +11,17 @@ import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.query.TransactionLocation;
+
 import java.util.List;
 import java.util.Optional;
 
 /** Implements {@code gettransaction} and {@code getrawtransaction} (api.md). */
-final class TransactionMethods {
-    private final NodeQuery node;
+record TransactionMethods(NodeQuery node) {
 
-    private TransactionMethods(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node) {
-        TransactionMethods transactions = new TransactionMethods(node);
+    List<Method> methods() {
         return List.of(
-                new Method("gettransaction", List.of("txid"), transactions::get),
-                new Method("getrawtransaction", List.of("txid", "verbose"), transactions::raw));
+                new Method("gettransaction", List.of("txid"), this::get),
+                new Method("getrawtransaction", List.of("txid", "verbose"), this::raw));
     }
 
     private JsonNode get(Parameters parameters) throws CallException, InterruptedException {
@@ -34,14 +31,21 @@ final class TransactionMethods {
         if (pending.isPresent()) {
             return pending(pending.get());
         }
-        LedgerView.Confirmed confirmed = confirmed(txid);
+        TransactionLocation location =
+                node.ledger()
+                        .location(txid)
+                        .orElseThrow(() ->
+                                new CallException(
+                                        ErrorCode.NOT_FOUND,
+                                        "No information available about transaction"));
+        Block block = blockAt(location.height());
         long head = node.status().chain().height();
-        return LedgerJson.transaction(confirmed.transaction())
+        return LedgerJson.transaction(block.transactions().get(location.index()))
                 .put("state", "confirmed")
-                .put("blockhash", confirmed.block().hash().toHex())
-                .put("blockheight", confirmed.block().height())
-                .put("blocktime", confirmed.block().header().timestamp())
-                .put("confirmations", Math.max(1, head - confirmed.block().height() + 1));
+                .put("blockhash", block.hash().toHex())
+                .put("blockheight", block.height())
+                .put("blocktime", block.header().timestamp())
+                .put("confirmations", Math.max(1, head - block.height() + 1));
     }
 
     private static ObjectNode pending(PendingView view) {
@@ -57,18 +61,13 @@ final class TransactionMethods {
         return parameters.optionalVerbosity("verbose", 0, 1) == 1 ? verbose : verbose.path("hex");
     }
 
-    private LedgerView.Confirmed confirmed(Hash txid) throws CallException, InterruptedException {
-        Optional<TransactionLocation> place = node.ledger().location(txid);
-        if (place.isEmpty()) {
-            throw new CallException(
-                    ErrorCode.NOT_FOUND, "No information available about transaction");
-        }
-        return new LedgerView(node)
-                .at(place.get())
+    private Block blockAt(long height) throws CallException, InterruptedException {
+        return node.block(height)
                 .orElseThrow(() ->
                         new CallException(
                                 ErrorCode.NOT_FOUND,
-                                "The transaction stands in block %d, which this node has pruned: ask one that keeps all blocks"
-                                        .formatted(place.get().height())));
+                                "The transaction is in block %d, which this node has pruned: use an unpruned node"
+                                        .formatted(height)))
+                .block();
     }
 }

@@ -3,6 +3,7 @@ package io.timecoin.node.rpc.methods;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.OutPoint;
@@ -17,6 +18,7 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
  * Implements {@code listtransfers}, which pages through the confirmed transactions of a set of addresses. A cursor is a
  * height and a position in that block, so it is valid on every node.
  */
-final class TransferMethod {
+record TransferMethod(NodeQuery node) {
     private static final int MAX_TRANSFERS = 1_000;
 
     /** A page ends once it lists this many outputs and addresses, about 1 MB of JSON. */
@@ -38,18 +40,12 @@ final class TransferMethod {
 
     private static final Pattern CURSOR = Pattern.compile("([0-9]{1,18}):([0-9]{1,9})");
 
-    private final NodeQuery node;
-
-    private TransferMethod(NodeQuery node) {
-        this.node = node;
-    }
-
-    static List<Method> of(NodeQuery node) {
+    List<Method> methods() {
         return List.of(
                 new Method(
                         "listtransfers",
                         List.of("addresses", "after", "limit", "newest_first"),
-                        new TransferMethod(node)::list));
+                        this::list));
     }
 
     private JsonNode list(Parameters parameters) throws CallException, InterruptedException {

@@ -36,7 +36,7 @@ class CoinMethodsTest {
     @Test
     void aPrunedNodeRefusesToListTransfersAcrossTheGap() throws Exception {
         node.prune(500);
-        JsonRpc transfers = new JsonRpc(TransferMethod.of(node));
+        JsonRpc transfers = new JsonRpc(new TransferMethod(node).methods());
         String call =
                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"listtransfers\",\"params\":[[\"%s\"],\"%s\"]}";
 
