@@ -2,6 +2,7 @@ package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+
 import java.util.List;
 
 /**
@@ -21,12 +22,12 @@ public final class Bincode {
     private Bincode() {}
 
     public static Bytes encode(OutPoint outpoint) {
-        return write(new BincodeWriter(OUT_POINT_BYTES), outpoint).toBytes();
+        return new BincodeWriter(OUT_POINT_BYTES).outPoint(outpoint).toBytes();
     }
 
     public static OutPoint decodeOutPoint(Bytes image) {
         BincodeReader in = new BincodeReader(image);
-        OutPoint outpoint = readOutPoint(in);
+        OutPoint outpoint = in.outPoint();
         in.end();
         return outpoint;
     }
@@ -103,7 +104,8 @@ public final class Bincode {
     }
 
     public static Bytes encode(Utxo utxo) {
-        return write(new BincodeWriter(), utxo.outpoint())
+        return new BincodeWriter()
+                .outPoint(utxo.outpoint())
                 .u64(utxo.value())
                 .bytes(utxo.scriptPubkey())
                 .text(utxo.address())
@@ -112,17 +114,9 @@ public final class Bincode {
 
     public static Utxo decodeUtxo(Bytes image) {
         BincodeReader in = new BincodeReader(image);
-        Utxo utxo = new Utxo(readOutPoint(in), in.u64(), in.bytes(), in.text());
+        Utxo utxo = new Utxo(in.outPoint(), in.u64(), in.bytes(), in.text());
         in.end();
         return utxo;
-    }
-
-    static BincodeWriter write(BincodeWriter out, OutPoint outpoint) {
-        return out.raw(outpoint.txid().bytes()).u32(outpoint.vout());
-    }
-
-    private static OutPoint readOutPoint(BincodeReader in) {
-        return new OutPoint(in.hash(), in.u32());
     }
 
     private static BincodeWriter write(BincodeWriter out, Transaction transaction) {
@@ -137,7 +131,7 @@ public final class Bincode {
     private static BincodeWriter write(BincodeWriter out, Transaction transaction, boolean signed) {
         out.u32(transaction.version()).u64(transaction.inputs().size());
         for (TxInput input : transaction.inputs()) {
-            write(out, input.previousOutput())
+            out.outPoint(input.previousOutput())
                     .bytes(signed ? input.scriptSig() : Bytes.EMPTY)
                     .u32(input.sequence());
         }
@@ -151,7 +145,7 @@ public final class Bincode {
     private static Transaction readTransaction(BincodeReader in) {
         return new Transaction(
                 in.u32(),
-                in.list(MIN_INPUT_BYTES, () -> new TxInput(readOutPoint(in), in.bytes(), in.u32())),
+                in.list(MIN_INPUT_BYTES, () -> new TxInput(in.outPoint(), in.bytes(), in.u32())),
                 in.list(MIN_OUTPUT_BYTES, () -> new TxOutput(in.u64(), in.bytes())),
                 in.u32(),
                 in.u64());

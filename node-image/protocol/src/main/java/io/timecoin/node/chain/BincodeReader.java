@@ -2,6 +2,9 @@ package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.crypto.Signature;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -47,6 +50,18 @@ public final class BincodeReader {
 
     public Hash hash() {
         return new Hash(raw(Hash.LENGTH));
+    }
+
+    public PublicKey publicKey() {
+        return new PublicKey(raw(PublicKey.LENGTH));
+    }
+
+    public Signature signature() {
+        return new Signature(raw(Signature.LENGTH));
+    }
+
+    public OutPoint outPoint() {
+        return new OutPoint(hash(), u32());
     }
 
     public Bytes bytes() {

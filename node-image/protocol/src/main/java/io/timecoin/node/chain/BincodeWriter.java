@@ -1,6 +1,7 @@
 package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -70,6 +71,10 @@ public final class BincodeWriter {
 
     public BincodeWriter text(String text) {
         return bytes(Bytes.utf8(text));
+    }
+
+    public BincodeWriter outPoint(OutPoint outpoint) {
+        return raw(outpoint.txid().bytes()).u32(outpoint.vout());
     }
 
     public <T> BincodeWriter list(List<T> elements, Consumer<T> element) {

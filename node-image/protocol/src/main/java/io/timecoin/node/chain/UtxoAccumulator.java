@@ -5,6 +5,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.KeyStream;
 import io.timecoin.node.crypto.PerThread;
 import io.timecoin.node.crypto.Sha256;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -120,7 +121,9 @@ public final class UtxoAccumulator {
 
     private static Hash hash(Utxo utxo) {
         return Sha256.hash(
-                Bincode.write(new BincodeWriter().raw(DOMAIN), utxo.outpoint())
+                new BincodeWriter()
+                        .raw(DOMAIN)
+                        .outPoint(utxo.outpoint())
                         .u64(utxo.value())
                         .bytes(utxo.scriptPubkey())
                         .toBytes());

@@ -5,6 +5,7 @@ import io.timecoin.node.chain.BincodeWriter;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -43,10 +44,7 @@ public final class MembershipCodec {
         out.list(membership.waiting(), change -> write(out, change));
         out.list(
                 List.copyOf(membership.deposits().entrySet()),
-                deposit -> {
-                    write(out, deposit.getKey());
-                    out.raw(deposit.getValue().bytes());
-                });
+                deposit -> out.outPoint(deposit.getKey()).raw(deposit.getValue().bytes()));
     }
 
     private static void writeSeats(BincodeWriter out, Membership membership) {
@@ -67,7 +65,7 @@ public final class MembershipCodec {
         List<MemberSet> earlier = in.list(MIN_TEXT_BYTES, () -> readSet(in));
         List<MembershipChange> waiting = in.list(1 + PublicKey.LENGTH, () -> readChange(in));
         SortedMap<OutPoint, PublicKey> deposits = new TreeMap<>();
-        in.list(PublicKey.LENGTH, () -> deposits.put(readOutPoint(in), readKey(in)) == null);
+        in.list(PublicKey.LENGTH, () -> deposits.put(in.outPoint(), in.publicKey()) == null);
         if (!in.hasRemaining()) {
             return new Membership(number, set, earlier, waiting, deposits);
         }
@@ -88,7 +86,7 @@ public final class MembershipCodec {
     }
 
     private static SortedSet<PublicKey> readKeys(BincodeReader in) {
-        return new TreeSet<>(in.list(PublicKey.LENGTH, () -> readKey(in)));
+        return new TreeSet<>(in.list(PublicKey.LENGTH, in::publicKey));
     }
 
     private static void write(BincodeWriter out, MemberSet set) {
@@ -108,7 +106,7 @@ public final class MembershipCodec {
 
     private static Member readMember(BincodeReader in) {
         return new Member(
-                readKey(in), MasternodeTier.fromWireName(in.text()), in.text(), in.text());
+                in.publicKey(), MasternodeTier.fromWireName(in.text()), in.text(), in.text());
     }
 
     private static void write(BincodeWriter out, MembershipChange change) {
@@ -116,7 +114,7 @@ public final class MembershipCodec {
             case MembershipChange.Join(Member member, OutPoint deposit) -> {
                 out.bool(true);
                 write(out, member);
-                write(out, deposit);
+                out.outPoint(deposit);
             }
             case MembershipChange.Leave(PublicKey key) -> out.bool(false).raw(key.bytes());
         }
@@ -124,19 +122,7 @@ public final class MembershipCodec {
 
     private static MembershipChange readChange(BincodeReader in) {
         return in.bool()
-                ? new MembershipChange.Join(readMember(in), readOutPoint(in))
-                : new MembershipChange.Leave(readKey(in));
-    }
-
-    private static void write(BincodeWriter out, OutPoint outpoint) {
-        out.raw(outpoint.txid().bytes()).u32(outpoint.vout());
-    }
-
-    private static OutPoint readOutPoint(BincodeReader in) {
-        return new OutPoint(in.hash(), in.u32());
-    }
-
-    private static PublicKey readKey(BincodeReader in) {
-        return new PublicKey(in.raw(PublicKey.LENGTH));
+                ? new MembershipChange.Join(readMember(in), in.outPoint())
+                : new MembershipChange.Leave(in.publicKey());
     }
 }

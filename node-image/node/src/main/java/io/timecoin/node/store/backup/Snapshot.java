@@ -165,7 +165,7 @@ public final class Snapshot {
                         .startFromSnapshot(CertifiedBlock.genesis(genesis), proven, sum);
                 StoreFiles.putSigningState(writes, promises);
             });
-            database.finishBulkLoad();
+            database.flush();
             return outputs.summary(proven.block());
         }
     }

@@ -10,6 +10,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,9 +111,9 @@ public final class CertificatePage {
         List<List<Approval>> approvals =
                 txids.stream().<List<Approval>>map(_ -> new ArrayList<>()).toList();
         for (int voters = in.u32(); voters > 0; voters--) {
-            PublicKey voter = new PublicKey(in.raw(PublicKey.LENGTH));
+            PublicKey voter = in.publicKey();
             for (int trees = in.u32(); trees > 0; trees--) {
-                Signature signature = new Signature(in.raw(Signature.LENGTH));
+                Signature signature = in.signature();
                 for (Leaf leaf : read(in, leaves, 0).leaves()) {
                     approvals
                             .get(leaf.position())

@@ -8,6 +8,7 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+
 import java.util.List;
 
 /**
@@ -33,7 +34,7 @@ public final class JournalCodec {
             case JournalEntry.Locked(Transaction transaction, long lockedAt) ->
                     out.u8(LOCKED).bytes(Bincode.encode(transaction)).u64(lockedAt);
             case JournalEntry.Contested(OutPoint outpoint, long lockedAt) ->
-                    write(out.u8(CONTESTED), outpoint).u64(lockedAt);
+                    out.u8(CONTESTED).outPoint(outpoint).u64(lockedAt);
             case JournalEntry.Certified(List<FinalityCertificate> certificates) ->
                     out.u8(CERTIFIED).bytes(CertificatePage.encode(certificates));
             case JournalEntry.Sealed(long page, List<Hash> txids) ->
@@ -41,12 +42,8 @@ public final class JournalCodec {
             case JournalEntry.Decided(List<Hash> txids, List<OutPoint> spent) ->
                     out.u8(DECIDED)
                             .list(txids, txid -> out.raw(txid.bytes()))
-                            .list(spent, outpoint -> write(out, outpoint));
+                            .list(spent, out::outPoint);
         }
-    }
-
-    private static BincodeWriter write(BincodeWriter out, OutPoint outpoint) {
-        return out.raw(outpoint.txid().bytes()).u32(outpoint.vout());
     }
 
     /** Decodes a row; throws {@link IllegalArgumentException} if it is malformed. */
@@ -61,18 +58,13 @@ public final class JournalCodec {
         int kind = in.u8();
         return switch (kind) {
             case LOCKED -> new JournalEntry.Locked(Bincode.decodeTransaction(in.bytes()), in.u64());
-            case CONTESTED -> new JournalEntry.Contested(outpoint(in), in.u64());
+            case CONTESTED -> new JournalEntry.Contested(in.outPoint(), in.u64());
             case CERTIFIED -> new JournalEntry.Certified(CertificatePage.decode(in.bytes()));
             case SEALED -> new JournalEntry.Sealed(in.u64(), in.list(Hash.LENGTH, in::hash));
             case DECIDED ->
                     new JournalEntry.Decided(
-                            in.list(Hash.LENGTH, in::hash),
-                            in.list(Hash.LENGTH, () -> outpoint(in)));
+                            in.list(Hash.LENGTH, in::hash), in.list(Hash.LENGTH, in::outPoint));
             default -> throw in.malformed("there is no entry of kind " + kind);
         };
-    }
-
-    private static OutPoint outpoint(BincodeReader in) {
-        return new OutPoint(in.hash(), in.u32());
     }
 }

@@ -2,7 +2,10 @@ package io.timecoin.node.store.codec;
 
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
+import io.timecoin.node.chain.BincodeReader;
+import io.timecoin.node.chain.BincodeWriter;
 import io.timecoin.node.chain.ChainState;
+import io.timecoin.node.chain.LittleEndian;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
@@ -12,8 +15,6 @@ import io.timecoin.node.crypto.Signature;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,12 +27,9 @@ public final class StoreCodec {
     /** Size of the format number in bytes. */
     public static final int FORMAT_LENGTH = Integer.BYTES;
 
-    private static final int HEAD_LENGTH =
-            Long.BYTES + Hash.LENGTH + Long.BYTES + UtxoAccumulator.BYTES;
     private static final int CERTIFICATE_LENGTH =
             Long.BYTES + Integer.BYTES + 2 * Hash.LENGTH + Long.BYTES;
     private static final int SIGNATURE_LENGTH = PublicKey.LENGTH + Signature.LENGTH;
-    private static final int ABSENCE_LENGTH = PublicKey.LENGTH + Long.BYTES;
 
     private StoreCodec() {}
 
@@ -41,76 +39,65 @@ public final class StoreCodec {
     }
 
     public static long toHeight(Bytes image) {
-        return exactly(image, Long.BYTES).order(ByteOrder.BIG_ENDIAN).getLong();
+        return exactly(image, Long.BYTES).getLong();
     }
 
     public static Bytes ofFormat(int format) {
-        return Bytes.of(buffer(Integer.BYTES).putInt(format).array());
+        return LittleEndian.u32(format);
     }
 
     public static int toFormat(Bytes image) {
-        return exactly(image, Integer.BYTES).getInt();
+        return exactly(image, FORMAT_LENGTH).order(ByteOrder.LITTLE_ENDIAN).getInt();
     }
 
     /** Encodes height, hash, timestamp and accumulator. */
     public static Bytes ofHead(ChainState head) {
-        return Bytes.of(
-                buffer(HEAD_LENGTH)
-                        .putLong(head.height())
-                        .put(head.hash().bytes().toArray())
-                        .putLong(head.timestamp())
-                        .put(head.utxo().toBytes().toArray())
-                        .array());
+        return new BincodeWriter()
+                .u64(head.height())
+                .raw(head.hash().bytes())
+                .u64(head.timestamp())
+                .raw(head.utxo().toBytes())
+                .toBytes();
     }
 
     public static ChainState toHead(Bytes image) {
-        ByteBuffer in = exactly(image, HEAD_LENGTH);
-        return new ChainState(
-                in.getLong(),
-                new Hash(readBytes(in, Hash.LENGTH)),
-                in.getLong(),
-                UtxoAccumulator.fromBytes(readBytes(in, UtxoAccumulator.BYTES)));
+        BincodeReader in = new BincodeReader(image);
+        ChainState head =
+                new ChainState(
+                        in.u64(),
+                        in.hash(),
+                        in.u64(),
+                        UtxoAccumulator.fromBytes(in.raw(UtxoAccumulator.BYTES)));
+        in.end();
+        return head;
     }
 
     /** Encodes height, round, block, UTXO digest, signature count, then each voter and signature. */
     public static Bytes ofCertificate(CommitCertificate certificate) {
-        List<CommitSignature> signatures = certificate.signatures();
-        byte[] image = new byte[CERTIFICATE_LENGTH + signatures.size() * SIGNATURE_LENGTH];
-        ByteBuffer out = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
-        out.putLong(certificate.height())
-                .putInt(certificate.round())
-                .put(certificate.block().bytes().toArray())
-                .put(certificate.utxo().bytes().toArray())
-                .putLong(signatures.size());
-        for (CommitSignature signature : signatures) {
-            out.put(signature.voter().bytes().toArray());
-            out.put(signature.signature().bytes().toArray());
-        }
-        return Bytes.of(image);
+        BincodeWriter out = new BincodeWriter();
+        return out.u64(certificate.height())
+                .u32(certificate.round())
+                .raw(certificate.block().bytes())
+                .raw(certificate.utxo().bytes())
+                .list(
+                        certificate.signatures(),
+                        vote -> out.raw(vote.voter().bytes()).raw(vote.signature().bytes()))
+                .toBytes();
     }
 
     public static CommitCertificate toCertificate(Bytes image) {
-        if (image.length() < CERTIFICATE_LENGTH) {
-            throw new IllegalArgumentException("a certificate is cut short");
-        }
-        ByteBuffer in = ByteBuffer.wrap(image.toArray()).order(ByteOrder.LITTLE_ENDIAN);
-        long height = in.getLong();
-        int round = in.getInt();
-        Hash block = new Hash(readBytes(in, Hash.LENGTH));
-        Hash utxo = new Hash(readBytes(in, Hash.LENGTH));
-        long count = in.getLong();
-        if (count < 0 || count > in.remaining() || count * SIGNATURE_LENGTH != in.remaining()) {
-            throw new IllegalArgumentException(
-                    "a certificate's length does not match " + count + " signatures");
-        }
-        List<CommitSignature> signatures = new ArrayList<>();
-        for (long i = 0; i < count; i++) {
-            signatures.add(
-                    new CommitSignature(
-                            new PublicKey(readBytes(in, PublicKey.LENGTH)),
-                            new Signature(readBytes(in, Signature.LENGTH))));
-        }
-        return new CommitCertificate(height, round, block, utxo, signatures);
+        BincodeReader in = new BincodeReader(image);
+        CommitCertificate certificate =
+                new CommitCertificate(
+                        in.u64(),
+                        in.u32(),
+                        in.hash(),
+                        in.hash(),
+                        in.list(
+                                SIGNATURE_LENGTH,
+                                () -> new CommitSignature(in.publicKey(), in.signature())));
+        in.end();
+        return certificate;
     }
 
     /** Returns a certificate's block hash without decoding the signatures. */
@@ -124,26 +111,18 @@ public final class StoreCodec {
 
     /** Encodes each key with its absence in whole seconds. */
     public static Bytes ofAbsences(SortedMap<PublicKey, Duration> absences) {
-        byte[] image = new byte[absences.size() * ABSENCE_LENGTH];
-        ByteBuffer out = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
-        absences.forEach(
-                (key, absence) -> out.put(key.bytes().toArray()).putLong(absence.toSeconds()));
-        return Bytes.of(image);
+        BincodeWriter out = new BincodeWriter();
+        absences.forEach((key, absence) -> out.raw(key.bytes()).u64(absence.toSeconds()));
+        return out.toBytes();
     }
 
     public static Map<PublicKey, Duration> toAbsences(Bytes image) {
-        ByteBuffer in = exactly(image, image.length() / ABSENCE_LENGTH * ABSENCE_LENGTH);
+        BincodeReader in = new BincodeReader(image);
         Map<PublicKey, Duration> absences = new TreeMap<>();
         while (in.hasRemaining()) {
-            absences.put(
-                    new PublicKey(readBytes(in, PublicKey.LENGTH)),
-                    Duration.ofSeconds(in.getLong()));
+            absences.put(in.publicKey(), Duration.ofSeconds(in.u64()));
         }
         return absences;
-    }
-
-    private static ByteBuffer buffer(int size) {
-        return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     private static ByteBuffer exactly(Bytes image, int length) {
@@ -151,12 +130,6 @@ public final class StoreCodec {
             throw new IllegalArgumentException(
                     image.length() + " bytes where " + length + " should be");
         }
-        return ByteBuffer.wrap(image.toArray()).order(ByteOrder.LITTLE_ENDIAN);
-    }
-
-    private static Bytes readBytes(ByteBuffer in, int length) {
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return Bytes.of(bytes);
+        return ByteBuffer.wrap(image.toArray());
     }
 }

@@ -67,10 +67,7 @@ public final class Database implements AutoCloseable {
         return open(directory, Use.CREATE, RocksDB::open);
     }
 
-    /**
-     * Creates a database for a bulk load, whose data is useless until complete: nothing is durable before {@link
-     * #finishBulkLoad}.
-     */
+    /** Creates a database for a bulk load: nothing is durable before {@link #flush}. */
     public static Database createForBulkLoad(Path directory) {
         return open(directory, Use.BULK_LOAD, RocksDB::open);
     }
@@ -326,19 +323,14 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** Flushes all bulk-loaded data to disk. */
-    public void finishBulkLoad() {
+    /** Flushes everything to checksummed SST files, because a truncated log is indistinguishable from a crash. */
+    public void flush() {
         whileOpen(() -> {
-            flush();
+            try (FlushOptions wait = new FlushOptions()) {
+                rocks.flush(wait, List.copyOf(families.values()));
+            }
             return rocks;
         });
-    }
-
-    /** Flushes everything to checksummed SST files, because a truncated log is indistinguishable from a crash. */
-    private void flush() throws RocksDBException {
-        try (FlushOptions wait = new FlushOptions()) {
-            rocks.flush(wait, List.copyOf(families.values()));
-        }
     }
 
     /** Returns the bytes in SST files, by column family name. */
@@ -364,8 +356,7 @@ public final class Database implements AutoCloseable {
 
     /** Returns the bytes in SST files; data that is only in the write-ahead log is not counted. */
     public long fileBytes() {
-        return whileOpen(
-                () -> rocks.getLiveFilesMetaData().stream().mapToLong(file -> file.size()).sum());
+        return fileBytesByFamily().values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** A call into RocksDB. */

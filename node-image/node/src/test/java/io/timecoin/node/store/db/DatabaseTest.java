@@ -8,17 +8,19 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.error.DiskProbe;
 import io.timecoin.node.store.error.StoreException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 
 class DatabaseTest {
     private static final Bytes KEY = Bytes.utf8("key");
@@ -128,7 +130,7 @@ class DatabaseTest {
                             Database.openForReading(
                                     place,
                                     (options, path, families, handles) -> {
-                                        writer.finishBulkLoad();
+                                        writer.flush();
                                         return RocksDB.openReadOnly(
                                                 options, path, families, handles);
                                     }))

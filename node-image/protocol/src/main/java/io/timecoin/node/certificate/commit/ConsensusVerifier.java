@@ -5,6 +5,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -24,16 +25,12 @@ public final class ConsensusVerifier {
 
     /** Verifies that a vote is well formed and signed by a voter of this height. */
     public Verification<Verified<Vote>> verify(Vote vote) {
-        return faultOf(vote)
-                .<Verification<Verified<Vote>>>map(Fault::refused)
-                .orElseGet(() -> new Verification.Ok<>(new Verified<>(vote)));
+        return verdict(vote, faultOf(vote));
     }
 
     /** Verifies a proposal's leader, format, signature and proof of lock. Does not validate its block. */
     public Verification<Verified<Proposal>> verify(Proposal proposal) {
-        return faultOf(proposal)
-                .<Verification<Verified<Proposal>>>map(Fault::refused)
-                .orElseGet(() -> new Verification.Ok<>(new Verified<>(proposal)));
+        return verdict(proposal, faultOf(proposal));
     }
 
     /** Verifies that a quorum of the voters signed the certificate's precommit. */
@@ -43,9 +40,7 @@ public final class ConsensusVerifier {
 
     private Verification<Verified<CommitCertificate>> verify(
             CommitCertificate certificate, int needed) {
-        return faultOf(certificate, needed)
-                .<Verification<Verified<CommitCertificate>>>map(Fault::refused)
-                .orElseGet(() -> new Verification.Ok<>(new Verified<>(certificate)));
+        return verdict(certificate, faultOf(certificate, needed));
     }
 
     /** Hints that {@link #verify(CommitCertificate)} will be called soon, so signatures can be checked ahead. */
@@ -73,10 +68,12 @@ public final class ConsensusVerifier {
                 context.members().honestWitness());
     }
 
-    private record Fault(Refusal reason, String sentence) {
-        <T> Verification<T> refused() {
-            return new Verification.Refused<>(reason, sentence);
-        }
+    private record Fault(Refusal reason, String sentence) {}
+
+    private static <T> Verification<Verified<T>> verdict(T message, Optional<Fault> fault) {
+        return fault.isPresent()
+                ? new Verification.Refused<>(fault.get().reason(), fault.get().sentence())
+                : new Verification.Ok<>(new Verified<>(message));
     }
 
     private Optional<Fault> faultOf(Vote vote) {

@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
+
 import java.util.List;
 
 /**
@@ -50,8 +51,8 @@ public record FinalityCertificate(Hash txid, long set, List<Approval> approvals)
 
     private static Approval readApproval(BincodeReader in) {
         return new Approval(
-                new PublicKey(in.raw(PublicKey.LENGTH)),
-                new Signature(in.raw(Signature.LENGTH)),
+                in.publicKey(),
+                in.signature(),
                 new MerklePath(
                         in.list(MIN_STEP_BYTES, () -> new MerklePath.Step(in.bool(), in.hash()))));
     }

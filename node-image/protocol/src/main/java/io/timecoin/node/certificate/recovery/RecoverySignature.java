@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
+
 import java.util.List;
 
 /**
@@ -44,13 +45,10 @@ public record RecoverySignature(PublicKey signer, List<Precommit> precommits) {
         BincodeReader in = new BincodeReader(image);
         RecoverySignature signature =
                 new RecoverySignature(
-                        new PublicKey(in.raw(PublicKey.LENGTH)),
+                        in.publicKey(),
                         in.list(
                                 Hash.LENGTH + Signature.LENGTH,
-                                () ->
-                                        new Precommit(
-                                                in.hash(),
-                                                new Signature(in.raw(Signature.LENGTH)))));
+                                () -> new Precommit(in.hash(), in.signature())));
         in.end();
         return signature;
     }

@@ -11,6 +11,7 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.masternode.MembershipCodec;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,12 +115,12 @@ final class StatementCodec {
         }
 
         SignedStatement signed() {
-            return new SignedStatement(statement(), new Signature(in.raw(Signature.LENGTH)));
+            return new SignedStatement(statement(), in.signature());
         }
 
         Statement statement() {
             return new Statement(
-                    new PublicKey(in.raw(PublicKey.LENGTH)),
+                    in.publicKey(),
                     new TreeSet<>(in.list(NodeId.LENGTH, () -> new NodeId(in.raw(NodeId.LENGTH)))),
                     in.bool(),
                     Bincode.decodeHeader(in.bytes()),
@@ -143,9 +144,7 @@ final class StatementCodec {
         }
 
         private CommitSignature prevote() {
-            return new CommitSignature(
-                    new PublicKey(in.raw(PublicKey.LENGTH)),
-                    new Signature(in.raw(Signature.LENGTH)));
+            return new CommitSignature(in.publicKey(), in.signature());
         }
 
         private Statement.Locked locked() {
