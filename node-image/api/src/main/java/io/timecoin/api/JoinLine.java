@@ -1,6 +1,7 @@
 package io.timecoin.api;
 
 import io.timecoin.node.status.JoinString;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -81,9 +82,11 @@ public record JoinLine(
     }
 
     private static boolean isAddress(String text) {
-        return ADDRESS.matcher(text).matches()
-                && Integer.parseInt(text.substring(text.lastIndexOf(':') + 1)) - 1 < MAX_PORT
-                && !text.endsWith(":0");
+        if (!ADDRESS.matcher(text).matches()) {
+            return false;
+        }
+        int port = Integer.parseInt(text.substring(text.lastIndexOf(':') + 1));
+        return port >= 1 && port <= MAX_PORT;
     }
 
     /** Whether the text contains the join string prefix. The rest may be incomplete or invalid. */

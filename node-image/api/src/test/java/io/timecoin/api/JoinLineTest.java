@@ -3,12 +3,13 @@ package io.timecoin.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Locale;
 
 class JoinLineTest {
     private static final String GENESIS = "fc8b".repeat(16);
@@ -91,6 +92,8 @@ class JoinLineTest {
         "120000, -1",
         "24100, 65536",
         "24100, 0",
+        "24100, 00",
+        "24100, 00000",
     })
     void aDamagedPartIsNamed(String part, String damaged) {
         assertThatThrownBy(() -> JoinLine.parse(TEXT.replaceFirst(part, damaged)))
