@@ -5,16 +5,18 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.runtime.ChainMirror;
 import io.timecoin.node.app.runtime.StartupLog;
 import io.timecoin.node.store.backup.Archive;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
 
 /** {@code time-node archive}: creates a backup from peers, without any masternode's disk or key. */
 @Command(
@@ -47,9 +49,9 @@ public final class ArchiveCommand implements Callable<Integer> {
         if (keep < 1) {
             throw new ConfigException("--keep is " + keep + ": keep 1 backup or more");
         }
-        NodeConfig config = options.read();
+        NodeConfig config = options.readMirror(directory.resolve("mirror"));
         StartupLog.configure(config.log());
-        ChainMirror mirror = ChainMirror.open(config, directory.resolve("mirror"));
+        ChainMirror mirror = ChainMirror.open(config);
         long height = mirror.catchUp(STALL_TIMEOUT);
         Path made =
                 new Archive(directory)

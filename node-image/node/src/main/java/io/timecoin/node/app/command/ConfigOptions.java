@@ -3,10 +3,12 @@ package io.timecoin.node.app.command;
 import io.timecoin.node.app.config.ConfigException;
 import io.timecoin.node.app.config.ConfigReader;
 import io.timecoin.node.app.config.NodeConfig;
+
+import picocli.CommandLine.Option;
+
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import picocli.CommandLine.Option;
 
 /** Defines the {@code --config} and {@code --set} options that the commands share. */
 final class ConfigOptions {
@@ -30,5 +32,10 @@ final class ConfigOptions {
     /** Reads the configuration from the file, the environment and these options. */
     NodeConfig read() throws ConfigException {
         return ConfigReader.read(file, System.getenv(), settings);
+    }
+
+    /** Reads the configuration of this node's mirror in a directory. */
+    NodeConfig readMirror(Path directory) throws ConfigException {
+        return ConfigReader.readMirror(file, System.getenv(), settings, directory);
     }
 }

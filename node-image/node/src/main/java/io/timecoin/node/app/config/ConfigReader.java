@@ -5,12 +5,16 @@ import io.timecoin.api.OpenRpc;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.log.LogFormat;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.sync.Checkpoint;
+
+import org.slf4j.event.Level;
+
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -24,7 +28,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.event.Level;
 
 /** Reads and validates the configuration. Flags override the environment, which overrides the file. */
 public final class ConfigReader {
@@ -43,10 +46,16 @@ public final class ConfigReader {
     private final ConfigProblems problems = new ConfigProblems();
     private final RawSettings given = new RawSettings(problems);
 
+    private final Path file;
     private final String home;
 
-    private ConfigReader(String home) {
-        this.home = home;
+    private ConfigReader(Path file, Map<String, String> environment, Map<String, String> flags)
+            throws ConfigException {
+        this.file = file;
+        this.home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+        given.addFile(file);
+        given.addEnvironment(environment);
+        given.addFlags(flags);
     }
 
     /**
@@ -59,15 +68,32 @@ public final class ConfigReader {
     public static NodeConfig read(
             Path file, Map<String, String> environment, Map<String, String> flags)
             throws ConfigException {
-        ConfigReader reader =
-                new ConfigReader(environment.getOrDefault("HOME", System.getProperty("user.home")));
-        reader.given.addFile(file);
-        reader.given.addEnvironment(environment);
-        reader.given.addFlags(flags);
-        return reader.check(file);
+        ConfigReader reader = new ConfigReader(file, environment, flags);
+        return reader.check(reader::rpc);
     }
 
-    private NodeConfig check(Path file) throws ConfigException {
+    /**
+     * Reads a node's configuration as {@link #read} does, and derives that of its mirror in a directory: the same
+     * network and peers, no pruning, and ephemeral loopback ports.
+     */
+    public static NodeConfig readMirror(
+            Path file, Map<String, String> environment, Map<String, String> flags, Path directory)
+            throws ConfigException {
+        ConfigReader reader = new ConfigReader(file, environment, flags);
+        NodeConfig node = reader.check(reader::rpc);
+        reader.given.remove(Setting.KEEP_BLOCKS);
+        reader.given.remove(Setting.P2P_ADVERTISE);
+        reader.given.addFlags(
+                Map.of(
+                        Setting.NAME.key(), "mirror",
+                        Setting.DATA_DIR.key(), directory.toAbsolutePath().toString(),
+                        Setting.KEY_FILE.key(),
+                                directory.toAbsolutePath().resolve("key.pem").toString(),
+                        Setting.P2P_LISTEN.key(), ListenAddress.ANY_LOOPBACK_PORT.toString()));
+        return reader.check(_ -> node.rpc().onLoopback());
+    }
+
+    private NodeConfig check(Function<NetworkType, NodeConfig.Rpc> rpc) throws ConfigException {
         NetworkType network = value(Setting.NETWORK, ConfigReader::network);
         NodeConfig.Peers peers = peers();
         NodeConfig config =
@@ -79,13 +105,7 @@ public final class ConfigReader {
                         value(Setting.DATA_DIR, this::path),
                         given(Setting.KEEP_BLOCKS, ConfigReader::keepBlocks),
                         trusted(),
-                        value(
-                                Setting.RECOVERIES,
-                                text ->
-                                        commaSeparated(text).stream()
-                                                .sorted()
-                                                .map(RecoveryId::parse)
-                                                .toList()),
+                        value(Setting.RECOVERIES, ConfigReader::recoveries),
                         given(Setting.GENESIS_HASH, ConfigReader::hash),
                         value(Setting.GENESIS_FILE, this::path),
                         value(Setting.KEY_FILE, this::path),
@@ -95,9 +115,9 @@ public final class ConfigReader {
                                 .orElse(new ListenAddress("0.0.0.0", network.p2pPort())),
                         given(Setting.P2P_ADVERTISE, PeerAddress::parse),
                         value(Setting.P2P_ENCRYPTION, text -> constant(Encryption.values(), text)),
-                        rpc(network),
+                        rpc.apply(network),
                         peers,
-                        endorsementsFile(peers, file),
+                        endorsementsFile(peers),
                         log(),
                         peerTimes(),
                         consensusTimes());
@@ -149,27 +169,28 @@ public final class ConfigReader {
 
     /** A mount at the default path is enough, so an operator need not write a setting that older nodes refuse. */
     private Optional<Path> givenOrPresent(Setting setting) {
-        Path file = value(setting, this::path);
-        return file.equals(path(setting.standard())) && !Files.exists(file)
+        Path path = value(setting, this::path);
+        return path.equals(path(setting.standard())) && !Files.exists(path)
                 ? Optional.empty()
-                : Optional.of(file);
+                : Optional.of(path);
     }
 
     private NodeConfig.Peers peers() {
-        Optional<Path> file = given(Setting.PEERS_FILE, this::path);
+        Optional<Path> peersFile = given(Setting.PEERS_FILE, this::path);
         Optional<RawSettings.RawValue> list = given.get(Setting.PEERS);
-        if (file.isPresent() && list.isPresent()) {
+        if (peersFile.isPresent() && list.isPresent()) {
             problems.add(list.get().place(), "give either peers or peersFile, not both");
         }
         String place = list.map(RawSettings.RawValue::place).orElse(Setting.PEERS.key());
-        return file.<NodeConfig.Peers>map(NodeConfig.Peers.InFile::new)
+        return peersFile
+                .<NodeConfig.Peers>map(NodeConfig.Peers.InFile::new)
                 .orElseGet(() ->
                         new NodeConfig.Peers.Fixed(
                                 PeerEntries.parse(given.peers(), place, problems)));
     }
 
-    private Path endorsementsFile(NodeConfig.Peers peers, Path configuration) {
-        Path sibling = peers instanceof NodeConfig.Peers.InFile(Path list) ? list : configuration;
+    private Path endorsementsFile(NodeConfig.Peers peers) {
+        Path sibling = peers instanceof NodeConfig.Peers.InFile(Path list) ? list : file;
         return given(Setting.ENDORSEMENTS_FILE, this::path)
                 .orElse(sibling.resolveSibling(EndorsementsFile.NAME));
     }
@@ -196,15 +217,15 @@ public final class ConfigReader {
         return times;
     }
 
-    private NodeConfig.ConsensusTimes consensusTimes() {
-        NodeConfig.ConsensusTimes times =
-                new NodeConfig.ConsensusTimes(
+    private Timeouts consensusTimes() {
+        Timeouts times =
+                new Timeouts(
                         value(Setting.CONSENSUS_PROPOSE, Durations::parse),
                         value(Setting.CONSENSUS_PREVOTE, Durations::parse),
                         value(Setting.CONSENSUS_PRECOMMIT, Durations::parse),
-                        value(Setting.CONSENSUS_RESEND, Durations::parse),
-                        value(Setting.CONSENSUS_MAX, Durations::parse));
-        if (times.propose().compareTo(times.max()) > 0) {
+                        value(Setting.CONSENSUS_MAX, Durations::parse),
+                        value(Setting.CONSENSUS_RESEND, Durations::parse));
+        if (times.propose().compareTo(times.ceiling()) > 0) {
             problems.add(
                     Setting.CONSENSUS_PROPOSE.key(),
                     "is longer than " + Setting.CONSENSUS_MAX.key());
@@ -250,6 +271,10 @@ public final class ConfigReader {
                 .map(String::strip)
                 .filter(word -> !word.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static List<RecoveryId> recoveries(String text) {
+        return commaSeparated(text).stream().sorted().map(RecoveryId::parse).toList();
     }
 
     private static Set<String> methods(String text) {
@@ -310,14 +335,13 @@ public final class ConfigReader {
     }
 
     private static <E extends Enum<E>> E constant(E[] constants, String text) {
-        StringBuilder allowed = new StringBuilder();
-        for (E constant : constants) {
-            String name = constant.name().toLowerCase(Locale.ROOT);
-            if (name.equalsIgnoreCase(text)) {
-                return constant;
-            }
-            allowed.append(allowed.isEmpty() ? "" : ", ").append(name);
+        List<String> names =
+                Stream.of(constants).map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
+        int index = names.indexOf(text.toLowerCase(Locale.ROOT));
+        if (index < 0) {
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" is not one of " + String.join(", ", names));
         }
-        throw new IllegalArgumentException("\"" + text + "\" is not one of " + allowed);
+        return constants[index];
     }
 }

@@ -1,6 +1,7 @@
 package io.timecoin.node.app.config;
 
 import io.timecoin.node.address.PeerAddress;
+
 import java.net.InetSocketAddress;
 
 /**
@@ -10,6 +11,8 @@ import java.net.InetSocketAddress;
  * @param port 1 to 65535, or 0 for an ephemeral port
  */
 public record ListenAddress(String host, int port) {
+    static final ListenAddress ANY_LOOPBACK_PORT = new ListenAddress("127.0.0.1", 0);
+
     /**
      * Parses {@code host:port} or {@code [ipv6]:port}.
      *

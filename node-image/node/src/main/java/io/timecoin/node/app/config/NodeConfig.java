@@ -3,19 +3,22 @@ package io.timecoin.node.app.config;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.consensus.Timeouts;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.log.LogFormat;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.sync.Checkpoint;
+
+import org.slf4j.event.Level;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.event.Level;
 
 /**
  * The validated configuration of a node.
@@ -49,46 +52,11 @@ public record NodeConfig(
         Path endorsementsFile,
         Log log,
         PeerTimes peerTimes,
-        ConsensusTimes consensusTimes) {
+        Timeouts consensusTimes) {
     /** Returns the name used in settings, handshakes and the status: {@code Testnet} or {@code Mainnet}. */
     public static String nameOf(NetworkType network) {
         String name = network.wireName();
         return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
-    }
-
-    /** Derives a mirror's configuration: the same network and peers, no pruning, and ephemeral loopback ports. */
-    public NodeConfig ofMirror(Path directory) {
-        ListenAddress anyPort = new ListenAddress("127.0.0.1", 0);
-        return new NodeConfig(
-                "mirror",
-                version,
-                commit,
-                network,
-                directory,
-                Optional.empty(),
-                trusted,
-                recoveries,
-                genesisHash,
-                genesisFile,
-                directory.resolve("key.pem"),
-                stopTimeout,
-                newRulesAfter,
-                anyPort,
-                Optional.empty(),
-                p2pEncryption,
-                new Rpc(
-                        anyPort,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Set.of(),
-                        Set.of(),
-                        rpc.callsPerSecond()),
-                peers,
-                endorsementsFile,
-                log,
-                peerTimes,
-                consensusTimes);
     }
 
     /** Returns the default peer settings with this node's timeouts and encryption mode. */
@@ -127,6 +95,18 @@ public record NodeConfig(
             methods = Set.copyOf(methods);
             origins = Set.copyOf(origins);
         }
+
+        /** Returns these limits for a server on an ephemeral loopback port, without credentials. */
+        Rpc onLoopback() {
+            return new Rpc(
+                    ListenAddress.ANY_LOOPBACK_PORT,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Set.of(),
+                    Set.of(),
+                    callsPerSecond);
+        }
     }
 
     /** The PEM files with which the RPC port serves TLS. */
@@ -154,12 +134,4 @@ public record NodeConfig(
             Duration dialBackoffInitial,
             Duration dialBackoffMax,
             Duration pingInterval) {}
-
-    /** The timeouts of a round, the cap on their doubling, and the interval for resending messages. */
-    public record ConsensusTimes(
-            Duration propose,
-            Duration prevote,
-            Duration precommit,
-            Duration resend,
-            Duration max) {}
 }

@@ -9,6 +9,7 @@ import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.StoreIdentity;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -36,11 +37,12 @@ public record NodeSetup(
      * @throws ConfigException if one is invalid, or the genesis has yet to be fetched from peers
      */
     public static NodeSetup read(NodeConfig config) throws ConfigException {
-        return of(config, SetupFiles.read(config));
+        return of(config, SetupFiles.read(config), NodeRole.of(config, System.getenv()));
     }
 
     /** Combines files that are already loaded with the genesis; see {@link #read}. */
-    public static NodeSetup of(NodeConfig config, SetupFiles files) throws ConfigException {
+    public static NodeSetup of(NodeConfig config, SetupFiles files, NodeRole role)
+            throws ConfigException {
         Genesis genesis =
                 GenesisLoader.find(config)
                         .orElseThrow(() ->
@@ -56,21 +58,7 @@ public record NodeSetup(
                 files.rpcToken(),
                 files.rpcCredentials(),
                 AcceptedRecoveries.read(config),
-                NodeRole.of(config, System.getenv()));
-    }
-
-    public NodeSetup withRole(NodeRole other) {
-        return new NodeSetup(
-                config,
-                genesis,
-                signatures,
-                signer,
-                peers,
-                peersFile,
-                rpcToken,
-                rpcCredentials,
-                recoveries,
-                other);
+                role);
     }
 
     /** Returns the trust anchors against which a backup or snapshot is verified. */
@@ -92,8 +80,6 @@ public record NodeSetup(
     }
 
     public Timeouts timeouts() {
-        NodeConfig.ConsensusTimes times = config.consensusTimes();
-        return new Timeouts(
-                times.propose(), times.prevote(), times.precommit(), times.max(), times.resend());
+        return config.consensusTimes();
     }
 }

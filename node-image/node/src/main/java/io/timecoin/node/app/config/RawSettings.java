@@ -2,7 +2,9 @@ package io.timecoin.node.app.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+
 import io.timecoin.node.settings.Setting;
+
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -154,6 +156,10 @@ final class RawSettings {
         } else {
             given.put(setting, text);
         }
+    }
+
+    void remove(Setting setting) {
+        given.remove(setting);
     }
 
     Optional<RawValue> get(Setting setting) {

@@ -1,6 +1,7 @@
 package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.app.config.ConfigException;
+import io.timecoin.node.app.config.ConfigReader;
 import io.timecoin.node.app.config.KeyFile;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeRole;
@@ -10,26 +11,27 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.backup.Archive;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs a temporary full node until it has synced the chain from its peers. */
 public record ChainMirror(NodeSetup setup) {
     private static final Logger LOG = LoggerFactory.getLogger("node");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /** Opens the mirror in a directory, using the network and the peers of another node's configuration. */
-    public static ChainMirror open(NodeConfig other, Path directory)
+    /** Opens the mirror that {@link ConfigReader#readMirror} has configured. */
+    public static ChainMirror open(NodeConfig config)
             throws ConfigException, IOException, InterruptedException {
-        NodeConfig config = other.ofMirror(Files.createDirectories(directory));
+        Files.createDirectories(config.dataDir());
         // This key owns nothing, and network shares and Kubernetes volumes impose their own file
         // modes.
         Bytes key =
@@ -38,7 +40,7 @@ public record ChainMirror(NodeSetup setup) {
                         : KeyFile.generate(config.keyFile());
         SetupFiles files = SetupFiles.read(config, key);
         GenesisBootstrap.ensure(config, files, LoopClock.system());
-        return new ChainMirror(NodeSetup.of(config, files).withRole(NodeRole.MIRROR));
+        return new ChainMirror(NodeSetup.of(config, files, NodeRole.MIRROR));
     }
 
     /**

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.timecoin.node.app.Main;
-import io.timecoin.node.app.config.NodeConfig;
+import io.timecoin.node.app.config.ConfigReader;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.app.runtime.ChainMirror;
 import io.timecoin.node.app.runtime.TestNode;
@@ -12,6 +12,13 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.backup.Archive;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,11 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Backups that are fetched from peers, and a chain that goes on from one. */
 class ArchiveCommandTest {
@@ -105,11 +107,18 @@ class ArchiveCommandTest {
         assertThat(archive.resolve("dropped").toFile().list()).hasSize(1);
     }
 
+    private ChainMirror openMirror() throws Exception {
+        return ChainMirror.open(
+                ConfigReader.readMirror(
+                        nodes.getFirst().configFile(),
+                        Map.of(),
+                        Map.of(),
+                        directory.resolve("mirror")));
+    }
+
     @Test
     void aMirrorWithoutPeersGivesUpAndSaysWhy() throws Exception {
-        ChainMirror mirror =
-                ChainMirror.open(
-                        nodes.getFirst().setup(Map.of()).config(), directory.resolve("mirror"));
+        ChainMirror mirror = openMirror();
 
         assertThatThrownBy(() -> mirror.catchUp(Duration.ZERO))
                 .isInstanceOf(IOException.class)
@@ -118,12 +127,11 @@ class ArchiveCommandTest {
 
     @Test
     void aMirrorOpensOnAShareWhoseModesCannotBeChanged() throws Exception {
-        NodeConfig config = nodes.getFirst().setup(Map.of()).config();
-        NodeSetup first = ChainMirror.open(config, directory.resolve("mirror")).setup();
+        NodeSetup first = openMirror().setup();
         var fixed = PosixFilePermissions.fromString("rwxrwxrwx");
         Files.setPosixFilePermissions(first.config().keyFile(), fixed);
 
-        NodeSetup second = ChainMirror.open(config, directory.resolve("mirror")).setup();
+        NodeSetup second = openMirror().setup();
 
         assertThat(second.signer().publicKey()).isEqualTo(first.signer().publicKey());
         assertThat(Files.getPosixFilePermissions(second.config().keyFile())).isEqualTo(fixed);

@@ -11,12 +11,7 @@ import io.timecoin.node.log.LogFormat;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.sync.Checkpoint;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 
 class ConfigReaderTest {
     private static final String ID = "ab".repeat(32);
@@ -56,6 +58,22 @@ class ConfigReaderTest {
         assertThat(config.peerTimes().handshakeTimeout()).isEqualTo(Duration.ofSeconds(10));
         assertThat(config.consensusTimes().propose()).isEqualTo(Duration.ofMillis(600));
         assertThat(config.peers()).isInstanceOf(NodeConfig.Peers.Fixed.class);
+    }
+
+    @Test
+    void aMirrorSharesOnlyTheNetworkWithItsNode() throws Exception {
+        NodeConfig node =
+                read(
+                        "{network: Mainnet, keepBlocks: 100000, p2p: {advertise: 'a:1'}, rpc: {tokenFile: /token}}");
+
+        NodeConfig mirror = ConfigReader.readMirror(file, Map.of(), Map.of(), directory);
+
+        assertThat(mirror.network()).isEqualTo(node.network());
+        assertThat(mirror.keyFile()).isEqualTo(directory.resolve("key.pem"));
+        assertThat(mirror.p2pListen()).hasToString("127.0.0.1:0");
+        assertThat(mirror.p2pAdvertise()).isEmpty();
+        assertThat(mirror.keepBlocks()).isEmpty();
+        assertThat(mirror.rpc().tokenFile()).isEmpty();
     }
 
     @Test
@@ -112,7 +130,7 @@ class ConfigReaderTest {
         assertThat(config.log()).isEqualTo(new NodeConfig.Log(LogFormat.JSON, Level.DEBUG));
         assertThat(config.peerTimes().pingInterval()).isEqualTo(Duration.ofMinutes(1));
         assertThat(config.peerTimes().dialBackoffInitial()).isEqualTo(Duration.ofMillis(250));
-        assertThat(config.consensusTimes().max()).isEqualTo(Duration.ofHours(1));
+        assertThat(config.consensusTimes().ceiling()).isEqualTo(Duration.ofHours(1));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.app.Main;
 import io.timecoin.node.app.command.NodeExitCode;
+import io.timecoin.node.app.config.ConfigReader;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.status.NodeStatus;
@@ -13,6 +14,13 @@ import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housework;
 import io.timecoin.node.store.LedgerAnswers;
 import io.timecoin.node.store.backup.Archive;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,11 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What nodes of a release stored opens, whole, and their network goes on from it. */
 class ReleasedNetworkTest {
@@ -157,7 +160,12 @@ class ReleasedNetworkTest {
 
         Path archive = folder.resolve("archive");
         ChainMirror mirror =
-                ChainMirror.open(restored.setup(Map.of()).config(), archive.resolve("mirror"));
+                ChainMirror.open(
+                        ConfigReader.readMirror(
+                                restored.configFile(),
+                                Map.of(),
+                                Map.of(),
+                                archive.resolve("mirror")));
         assertThat(mirror.catchUp(Duration.ofSeconds(90))).isGreaterThanOrEqualTo(SEATED.height());
         Path earlier = Archive.findBackup(archive, mirror.setup().genesis().hash());
         Path added =
