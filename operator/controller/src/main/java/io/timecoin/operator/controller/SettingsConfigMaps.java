@@ -10,6 +10,7 @@ import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.controller.resources.NodeConfigFile;
 import io.timecoin.operator.platform.kubernetes.Names;
+
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,7 +35,7 @@ final class SettingsConfigMaps {
         this.applier = applier;
         this.lastSeen = lastSeen;
         this.names = new Names(network.getMetadata().getName());
-        this.current = NodeConfigFile.of(network.getSpec().chain());
+        this.current = NodeConfigFile.of(network.getSpec());
     }
 
     /**

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.timecoin.crds.v1alpha1.spec.ChainSpec;
+
 import io.timecoin.crds.v1alpha1.spec.JoinSpec;
 import io.timecoin.node.settings.Setting;
-import io.timecoin.operator.rollout.text.MessageText;
+
 import java.io.UncheckedIOException;
 
 /**
@@ -61,21 +61,10 @@ public final class NodeYaml {
                 : this;
     }
 
-    /** Sets the network and the node's paths. */
-    public NodeYaml node(ChainSpec chain, String dataDir, String genesisFile, String keyFile) {
-        return set(Setting.NETWORK, MessageText.of(chain.network()))
-                .set(Setting.DATA_DIR, dataDir)
-                .set(Setting.GENESIS_FILE, genesisFile)
-                .set(Setting.KEY_FILE, keyFile);
-    }
-
-    /** For a joined chain, makes the node fetch the genesis from its peers and verify the trusted block. */
-    public NodeYaml join(ChainSpec chain) {
-        JoinSpec join = chain.join();
-        if (join != null) {
-            Setting.putJoinInto(
-                    settings, join.genesisHash(), join.trusted().height(), join.trusted().hash());
-        }
+    /** Makes the node fetch the genesis from its peers and verify the trusted block. */
+    NodeYaml join(JoinSpec join) {
+        Setting.putJoinInto(
+                settings, join.genesisHash(), join.trusted().height(), join.trusted().hash());
         return this;
     }
 

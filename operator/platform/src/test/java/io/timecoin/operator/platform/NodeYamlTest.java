@@ -3,30 +3,40 @@ package io.timecoin.operator.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.timecoin.crds.v1alpha1.spec.ChainSpec;
+
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.settings.Setting;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
 
 class NodeYamlTest {
     @Test
     void settingsOfAJoinedChainAreRenderedAsReleased() throws Exception {
-        ChainSpec chain =
+        TimeNetworkSpec spec =
                 new YAMLMapper()
                         .readValue(
                                 """
-                                network: Mainnet
-                                join: {genesisHash: "%1$s", trusted: {height: 700, hash: "%1$s"}}
+                                image: time-node:1.0.0
+                                masternodes: []
+                                chain:
+                                  network: Mainnet
+                                  join: {genesisHash: "%1$s", trusted: {height: 700, hash: "%1$s"}}
                                 """
                                         .formatted("0a".repeat(32)),
-                                ChainSpec.class);
+                                TimeNetworkSpec.class);
 
-        String text =
-                NodeYaml.empty()
-                        .node(chain, "/data", "/genesis.json", "/key.pem")
-                        .set(Setting.RPC_LISTEN, "0.0.0.0:1")
-                        .set(Setting.RPC_TOKEN_FILE, "/token")
-                        .join(chain)
-                        .render();
+        List<Map.Entry<Setting, String>> platform =
+                List.of(
+                        Map.entry(Setting.DATA_DIR, "/data"),
+                        Map.entry(Setting.GENESIS_FILE, "/genesis.json"),
+                        Map.entry(Setting.KEY_FILE, "/key.pem"),
+                        Map.entry(Setting.RPC_LISTEN, "0.0.0.0:1"),
+                        Map.entry(Setting.RPC_TOKEN_FILE, "/token"));
+
+        String text = new SpecSettings(spec).writeTo(NodeYaml.empty(), platform).render();
 
         assertThat(text)
                 .isEqualTo(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.console.Console;
@@ -18,10 +19,13 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.platform.PeerList;
+import io.timecoin.operator.platform.SpecSettings;
+
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -56,11 +60,13 @@ public final class ComposeProject {
     private final TimeNetwork network;
     private final Optional<PortBlock> ports;
     private final NetworkType type;
+    private final SpecSettings settings;
     private final ObjectNode project = YAML.createObjectNode();
 
     private ComposeProject(TimeNetwork network, Optional<PortBlock> ports) {
         this.network = network;
         this.ports = ports;
+        this.settings = new SpecSettings(network.getSpec());
         this.type = Credentials.typeOf(network);
     }
 
@@ -117,7 +123,7 @@ public final class ComposeProject {
                             wanted.name(), key.publicKey(), wanted.name() + ":" + type.p2pPort()));
         }
         boolean isTestnet = type == NetworkType.TESTNET;
-        addConfig("settings", settings());
+        addConfig("settings", settingsFile());
         addConfig("token", isTestnet ? Credentials.KNOWN_TOKEN : Console.newKey());
         addConfig("peers", PeerList.render(peers, network.getSpec().peers()));
         try {
@@ -133,20 +139,19 @@ public final class ComposeProject {
         return project;
     }
 
-    private String settings() {
-        return NodeYaml.empty()
-                .node(
-                        network.getSpec().chain(),
-                        DATA,
-                        SETTINGS + "genesis.json",
-                        SETTINGS + "key.pem")
-                .set(Setting.PEERS_FILE, SETTINGS + "peers.yaml")
-                .set(Setting.RPC_LISTEN, "0.0.0.0:" + type.rpcPort())
-                .set(Setting.RPC_TOKEN_FILE, SETTINGS + "rpc.token")
-                .set(Setting.STOP_TIMEOUT, STOP_TIMEOUT)
-                .set(Setting.DIAL_BACKOFF_INITIAL, "250ms")
-                .set(Setting.DIAL_BACKOFF_MAX, "2s")
-                .render();
+    private String settingsFile() {
+        List<Map.Entry<Setting, String>> inContainer =
+                List.of(
+                        Map.entry(Setting.DATA_DIR, DATA),
+                        Map.entry(Setting.GENESIS_FILE, SETTINGS + "genesis.json"),
+                        Map.entry(Setting.KEY_FILE, SETTINGS + "key.pem"),
+                        Map.entry(Setting.PEERS_FILE, SETTINGS + "peers.yaml"),
+                        Map.entry(Setting.RPC_LISTEN, "0.0.0.0:" + type.rpcPort()),
+                        Map.entry(Setting.RPC_TOKEN_FILE, SETTINGS + "rpc.token"),
+                        Map.entry(Setting.STOP_TIMEOUT, STOP_TIMEOUT),
+                        Map.entry(Setting.DIAL_BACKOFF_INITIAL, "250ms"),
+                        Map.entry(Setting.DIAL_BACKOFF_MAX, "2s"));
+        return settings.writeTo(NodeYaml.empty(), inContainer).render();
     }
 
     private void addService(Masternodes.Desired masternode, int slot) {
@@ -159,7 +164,8 @@ public final class ComposeProject {
         service.putArray("group_add").add(FILE_GROUP);
         ObjectNode environment =
                 service.putObject("environment").put(Setting.NAME.variable(), name);
-        masternode.pool().env().forEach(env -> environment.put(env.name(), literal(env.value())));
+        settings.literalEnvironment(masternode.pool())
+                .forEach((variable, value) -> environment.put(variable, literal(value)));
         String published = ports.map(block -> Integer.toString(block.rpc(slot))).orElse("");
         service.putArray("ports").add("127.0.0.1:" + published + ":" + type.rpcPort());
         service.putArray("volumes").add(name + ":" + DATA);

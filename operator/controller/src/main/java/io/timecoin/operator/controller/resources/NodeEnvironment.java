@@ -6,9 +6,13 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.EnvSetting;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.node.settings.Setting;
+import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +41,9 @@ public final class NodeEnvironment {
         return ignored.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new ConditionResult(
-                                "VariablesApplied",
-                                false,
-                                IGNORED,
+                        ConditionResult.no(
+                                ConditionType.VARIABLES_APPLIED,
+                                ConditionReason.VARIABLE_IGNORED,
                                 MessageText.abbreviate(ignored)
                                         + ": the operator sets it for each masternode; remove it from env"));
     }
@@ -56,7 +59,9 @@ public final class NodeEnvironment {
         all.add(plain(ADDRESS, ConfigMaps.peerAddress(network, "$(" + POD + ")")));
         SortedMap<String, EnvVar> settings = new TreeMap<>();
         NodeContainer.heap(pool).forEach((name, value) -> settings.put(name, plain(name, value)));
-        pool.env().forEach(setting -> settings.put(setting.name(), of(setting)));
+        new SpecSettings(network.getSpec())
+                .environment(pool)
+                .forEach(setting -> settings.put(setting.name(), of(setting)));
         settings.keySet().removeAll(OWN);
         all.addAll(settings.values());
         return all;

@@ -13,6 +13,7 @@ import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Revision;
+
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +34,7 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
 
     /** The revision that the spec asks for. */
     public static RevisionContent of(TimeNetwork network) {
-        NodeConfigFile settings = NodeConfigFile.of(network.getSpec().chain());
+        NodeConfigFile settings = NodeConfigFile.of(network.getSpec());
         SortedMap<String, PodTemplateSpec> pools = new TreeMap<>();
         for (MasternodePool pool : network.getSpec().masternodes()) {
             pools.put(pool.name(), PodTemplate.of(network, pool, settings));

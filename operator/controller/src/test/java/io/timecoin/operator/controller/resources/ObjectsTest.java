@@ -10,14 +10,16 @@ import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.platform.MasternodeKey;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole objects against the files beside this test: a careless change of a builder restarts every masternode. */
 class ObjectsTest {
@@ -75,8 +77,7 @@ class ObjectsTest {
                     Services.externalPeers(network, List.of(MASTERNODE)).getFirst();
             case "rpc-service" -> Services.rpc(network);
             case "peers" -> ConfigMaps.peers(network, List.of(MASTERNODE));
-            case "settings" ->
-                    ConfigMaps.settings(network, NodeConfigFile.of(network.getSpec().chain()));
+            case "settings" -> ConfigMaps.settings(network, NodeConfigFile.of(network.getSpec()));
             case "genesis" -> ConfigMaps.genesis(network, "{}");
             case "secret" ->
                     KeySecret.of(

@@ -1,9 +1,10 @@
 package io.timecoin.timenet.local.process;
 
-import io.timecoin.crds.v1alpha1.spec.EnvSetting;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.operator.rollout.network.Revision;
+
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,19 +19,11 @@ public record RevisionTemplate(
     /** Creates the template of a spec's revision. */
     public static RevisionTemplate of(TimeNetworkSpec spec) {
         SortedMap<String, SortedMap<String, String>> environment = new TreeMap<>();
-        spec.masternodes().forEach(pool -> environment.put(pool.name(), settings(pool)));
-        return new RevisionTemplate(Revision.of(spec).id(), spec.image(), environment);
-    }
-
-    /** Skips {@code valueFrom} entries, which refer to Kubernetes objects. */
-    private static SortedMap<String, String> settings(MasternodePool pool) {
-        SortedMap<String, String> settings = new TreeMap<>();
-        for (EnvSetting setting : pool.env()) {
-            if (setting.valueFrom() == null) {
-                settings.put(setting.name(), setting.value());
-            }
+        SpecSettings settings = new SpecSettings(spec);
+        for (MasternodePool pool : spec.masternodes()) {
+            environment.put(pool.name(), new TreeMap<>(settings.literalEnvironment(pool)));
         }
-        return settings;
+        return new RevisionTemplate(Revision.of(spec).id(), spec.image(), environment);
     }
 
     /** Returns a pool's environment; empty if this revision has no such pool. */

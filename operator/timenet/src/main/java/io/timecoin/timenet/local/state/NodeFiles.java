@@ -2,16 +2,19 @@ package io.timecoin.timenet.local.state;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.StateFiles;
-import io.timecoin.crds.v1alpha1.spec.ChainSpec;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.settings.RecoveryList;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.EndorsementList;
 import io.timecoin.operator.platform.NodeYaml;
+import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Writes each node's configuration file, and the shared lists of peers, endorsements and recoveries. */
 public final class NodeFiles {
@@ -24,21 +27,24 @@ public final class NodeFiles {
 
     /** Writes the network's settings into a node's configuration file, and keeps those that the user added. */
     static void writeConfiguration(
-            NetworkFolder network, ChainSpec chain, NodeFolder node, int rpcPort, int p2pPort) {
-        NodeYaml settings =
-                read(node.configuration())
-                        .set(Setting.NAME, node.name())
-                        .node(
-                                chain,
-                                node.data().toString(),
-                                network.genesis().toString(),
-                                node.key().toString())
-                        .join(chain)
-                        .set(Setting.P2P_LISTEN, local(p2pPort))
-                        .set(Setting.RPC_LISTEN, local(rpcPort))
-                        .set(Setting.PEERS_FILE, network.peers().toString())
-                        .setDefault(Setting.DIAL_BACKOFF_INITIAL, FIRST_DIAL_BACKOFF)
-                        .setDefault(Setting.DIAL_BACKOFF_MAX, MAX_DIAL_BACKOFF);
+            NetworkFolder network,
+            TimeNetworkSpec spec,
+            NodeFolder node,
+            int rpcPort,
+            int p2pPort) {
+        List<Map.Entry<Setting, String>> onThisMachine =
+                List.of(
+                        Map.entry(Setting.DATA_DIR, node.data().toString()),
+                        Map.entry(Setting.GENESIS_FILE, network.genesis().toString()),
+                        Map.entry(Setting.KEY_FILE, node.key().toString()),
+                        Map.entry(Setting.P2P_LISTEN, local(p2pPort)),
+                        Map.entry(Setting.RPC_LISTEN, local(rpcPort)),
+                        Map.entry(Setting.PEERS_FILE, network.peers().toString()));
+        NodeYaml settings = read(node.configuration()).set(Setting.NAME, node.name());
+        new SpecSettings(spec)
+                .writeTo(settings, onThisMachine)
+                .setDefault(Setting.DIAL_BACKOFF_INITIAL, FIRST_DIAL_BACKOFF)
+                .setDefault(Setting.DIAL_BACKOFF_MAX, MAX_DIAL_BACKOFF);
         StateFiles.readText(network.advertised())
                 .ifPresent(host -> advertise(settings, host.strip(), p2pPort));
         if (settings.isChanged()) {

@@ -12,6 +12,7 @@ import io.timecoin.operator.platform.PeerList;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,7 @@ public record NodeProvisioner(NetworkFolder network, PortBlock ports) {
             all.add(new Provisioned(wanted, assignment.slot(), KeyFolder.ensure(node)));
             NodeFiles.writeConfiguration(
                     network,
-                    desired.getSpec().chain(),
+                    desired.getSpec(),
                     node,
                     ports.rpc(assignment.slot()),
                     ports.p2p(assignment.slot()));
