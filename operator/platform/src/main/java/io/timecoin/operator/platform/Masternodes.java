@@ -2,7 +2,9 @@ package io.timecoin.operator.platform;
 
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+
 import java.util.List;
+import java.util.Optional;
 
 /** Lists the masternodes that a spec asks for. */
 public final class Masternodes {
@@ -25,5 +27,10 @@ public final class Masternodes {
                 .flatMap(
                         pool -> spec.ordinals(pool).mapToObj(ordinal -> new Desired(pool, ordinal)))
                 .toList();
+    }
+
+    /** Returns the masternode of this name, if the spec has it. */
+    public static Optional<Desired> find(TimeNetworkSpec spec, String name) {
+        return of(spec).stream().filter(one -> one.name().equals(name)).findFirst();
     }
 }

@@ -1,9 +1,12 @@
 package io.timecoin.timenet.state;
 
+import io.timecoin.api.NodeAccess;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.Processes;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLayout;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,6 +68,17 @@ public record NodeFolder(Path path) {
 
     public Optional<Assignment> assignment() {
         return StateFiles.read(path.resolve(StateLayout.ASSIGNMENT), Assignment.class);
+    }
+
+    /** Its index in the network's port block; 0 without an assignment. */
+    public int slot() {
+        return assignment().map(Assignment::slot).orElse(0);
+    }
+
+    /** Its RPC address, with the cookie of its last start. */
+    public NodeAccess access(PortBlock ports) {
+        return new NodeAccess(
+                ports.rpcUri(slot()), StateFiles.readText(cookie()).map(String::strip));
     }
 
     public void assign(Assignment assignment) {

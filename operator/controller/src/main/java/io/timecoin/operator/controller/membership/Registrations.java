@@ -3,7 +3,6 @@ package io.timecoin.operator.controller.membership;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.timecoin.api.NodeAccess;
-import io.timecoin.api.RpcClient;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.masternode.AdmissionRule;
@@ -17,13 +16,14 @@ import io.timecoin.operator.controller.resources.KeySecret;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
-import io.timecoin.operator.platform.Registrar;
+import io.timecoin.operator.platform.RegistrationRequest;
+import io.timecoin.operator.platform.RegistrationStore;
 import io.timecoin.operator.platform.kubernetes.FundingLease;
 import io.timecoin.operator.platform.kubernetes.FundingLeases;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.RegistrationState;
-import io.timecoin.wallet.OwnedKey;
+
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -62,13 +62,6 @@ public final class Registrations {
         this.leases = leases;
     }
 
-    /** A registration or deregistration. */
-    @FunctionalInterface
-    private interface Step {
-        Optional<RegistrationBlocker> run(Registrar registrar, MasternodeKey key)
-                throws InterruptedException;
-    }
-
     /** Returns the masternodes' node IDs, what blocks each from joining or leaving, and whether admission is open. */
     public RegistrationState enrolment() {
         Map<String, String> nodeIds = new LinkedHashMap<>();
@@ -92,35 +85,31 @@ public final class Registrations {
 
     /** Advances the registration of a masternode that is in the spec. */
     public void register(String masternode, Optional<NodeAccess> node, InstantSource clock) {
-        Masternodes.Desired wanted =
-                Masternodes.of(network.getSpec()).stream()
-                        .filter(one -> one.name().equals(masternode))
-                        .findFirst()
-                        .orElseThrow();
-        attempt(masternode, node, clock, (registrar, key) -> registrar.register(wanted, key));
+        Masternodes.Desired wanted = Masternodes.find(network.getSpec(), masternode).orElseThrow();
+        attempt(new RegistrationRequest.Register(wanted), node, clock);
     }
 
     /** Advances the deregistration of a masternode. */
     public void deregister(String masternode, Optional<NodeAccess> node, InstantSource clock) {
-        attempt(masternode, node, clock, (registrar, key) -> registrar.deregister(masternode, key));
+        attempt(new RegistrationRequest.Deregister(masternode), node, clock);
     }
 
     private void attempt(
-            String masternode, Optional<NodeAccess> node, InstantSource clock, Step step) {
-        Secret secret = keySecret(masternode).orElseThrow();
+            RegistrationRequest request, Optional<NodeAccess> node, InstantSource clock) {
+        Secret secret = keySecret(request.masternode()).orElseThrow();
         Instant now = clock.instant();
         if (attempts.find(secret).filter(last -> last.isAwaitingFunds(now)).isPresent()) {
             return;
         }
         Optional<RegistrationBlocker> obstacle =
                 node.isPresent()
-                        ? attempt(KeySecret.key(secret), node.get(), clock, step)
+                        ? send(request, KeySecret.key(secret), node.get(), clock)
                         : Optional.of(new RegistrationBlocker(false, "a masternode that is ready"));
         attempts.put(secret, new RegistrationAttempt(obstacle, now));
     }
 
-    private Optional<RegistrationBlocker> attempt(
-            MasternodeKey key, NodeAccess node, InstantSource clock, Step step) {
+    private Optional<RegistrationBlocker> send(
+            RegistrationRequest request, MasternodeKey key, NodeAccess node, InstantSource clock) {
         if (identity.genesis().isEmpty()) {
             return Optional.of(new RegistrationBlocker(false, "the genesis of the joined chain"));
         }
@@ -139,16 +128,10 @@ public final class Registrations {
                     new RegistrationBlocker(
                             false, "another process that is spending the network's coins"));
         }
-        try (FundingLease _ = lease.get();
-                RpcClient rpc = new RpcClient(node)) {
-            Registrar registrar =
-                    new Registrar(
-                            identity.genesis().orElseThrow(),
-                            rpc,
-                            OwnedKey.of(funding.get().seed()),
-                            new SecretRegistrationStore(client, network, applier),
-                            clock);
-            return step.run(registrar, key);
+        try (FundingLease _ = lease.get()) {
+            RegistrationStore sent = new SecretRegistrationStore(client, network, applier);
+            return request.attempt(
+                    key, funding.get(), identity.genesis().orElseThrow(), node, sent, clock);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while calling a node", e);

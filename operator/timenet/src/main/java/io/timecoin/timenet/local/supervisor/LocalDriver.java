@@ -12,6 +12,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.platform.EndorsementList;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.NodeClient;
+import io.timecoin.operator.platform.RegistrationRequest;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Instance;
@@ -30,6 +31,7 @@ import io.timecoin.timenet.local.state.NodeProvisioner;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
+
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -109,7 +111,8 @@ public final class LocalDriver implements AutoCloseable {
         Optional<Instance> instance = facts.process().map(LocalDriver::instance);
         NodeClient.PollResult answer =
                 facts.alive()
-                        ? queryHealth(node, instance)
+                        ? client.poll(
+                                ports.rpcUri(node.slot()), instance.map(Instance::id).orElse(""))
                         : new NodeClient.PollResult(new Health.NotRunning(), false);
         return new Masternode(
                 nodeSlot.name(),
@@ -121,11 +124,6 @@ public final class LocalDriver implements AutoCloseable {
                 answer.ready(),
                 Optional.empty(),
                 answer.health());
-    }
-
-    private NodeClient.PollResult queryHealth(NodeFolder node, Optional<Instance> instance) {
-        int slot = node.assignment().map(Assignment::slot).orElse(0);
-        return client.poll(ports.rpcUri(slot), instance.map(Instance::id).orElse(""));
     }
 
     private static Instance instance(ProcessRecord process) {
@@ -169,8 +167,12 @@ public final class LocalDriver implements AutoCloseable {
                             .ifPresent(known ->
                                     client.finalizeUpgrade(
                                             ports.rpcUri(known.slot()), Optional.empty()));
-            case Action.Register _ -> wanted(node).ifPresent(registrar::register);
-            case Action.Deregister _ -> registrar.deregister(node.name());
+            case Action.Register _ ->
+                    wanted(node)
+                            .map(RegistrationRequest.Register::new)
+                            .ifPresent(registrar::attempt);
+            case Action.Deregister _ ->
+                    registrar.attempt(new RegistrationRequest.Deregister(node.name()));
             case Action.Remove _ -> remove(node);
         }
     }
@@ -193,10 +195,8 @@ public final class LocalDriver implements AutoCloseable {
 
     /** Rereads the spec for this masternode, because a command may have changed it since the last poll. */
     private Optional<Masternodes.Desired> wanted(NodeFolder node) {
-        return network.desired().stream()
-                .flatMap(desired -> Masternodes.of(desired.getSpec()).stream())
-                .filter(one -> one.name().equals(node.name()))
-                .findFirst();
+        return network.desired()
+                .flatMap(desired -> Masternodes.find(desired.getSpec(), node.name()));
     }
 
     /** Clears the revision to stop the process, then frees its slot. The command lock keeps the spec stable. */

@@ -1,20 +1,17 @@
 package io.timecoin.timenet.local.supervisor;
 
 import io.timecoin.api.NodeAccess;
-import io.timecoin.api.RpcClient;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.platform.MasternodeKey;
-import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.NodeClient;
-import io.timecoin.operator.platform.Registrar;
+import io.timecoin.operator.platform.RegistrationRequest;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
-import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-import io.timecoin.wallet.OwnedKey;
+
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
@@ -39,40 +36,26 @@ final class LocalRegistrar {
         this.clock = clock;
     }
 
-    /** A registration or deregistration attempt. */
-    private interface Step {
-        Optional<RegistrationBlocker> take(Registrar registrar, MasternodeKey key)
-                throws InterruptedException;
-    }
-
     /** Returns what blocks each masternode's registration or deregistration, by name. */
     Map<String, RegistrationBlocker> obstacles() {
         return Map.copyOf(obstacles);
     }
 
-    /** Attempts a registration; called repeatedly until the chain lists the masternode. */
-    void register(Masternodes.Desired masternode) {
-        attempt(masternode.name(), (registrar, key) -> registrar.register(masternode, key));
-    }
-
-    /** Attempts a deregistration; called repeatedly until the chain no longer lists the masternode. */
-    void deregister(String masternode) {
-        attempt(masternode, (registrar, key) -> registrar.deregister(masternode, key));
-    }
-
-    private void attempt(String masternode, Step step) {
+    /** Makes one attempt; called repeatedly until the chain reflects the request. */
+    void attempt(RegistrationRequest request) {
         try {
-            Optional<RegistrationBlocker> obstacle = obstacle(network.node(masternode), step);
-            obstacles.remove(masternode);
-            obstacle.ifPresent(found -> obstacles.put(masternode, found));
+            Optional<RegistrationBlocker> obstacle = send(request);
+            obstacles.remove(request.masternode());
+            obstacle.ifPresent(found -> obstacles.put(request.masternode(), found));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private Optional<RegistrationBlocker> obstacle(NodeFolder masternode, Step step)
+    private Optional<RegistrationBlocker> send(RegistrationRequest request)
             throws InterruptedException {
-        Optional<OwnedKey> funding = key(network.fundingKey()).map(key -> OwnedKey.of(key.seed()));
+        NodeFolder masternode = network.node(request.masternode());
+        Optional<MasternodeKey> funding = key(network.fundingKey());
         if (funding.isEmpty()) {
             return Optional.of(
                     new RegistrationBlocker(
@@ -92,19 +75,15 @@ final class LocalRegistrar {
                     new RegistrationBlocker(
                             false, "another command that is spending the network's coins"));
         }
-        try (StateLock _ = coins.get();
-                RpcClient rpc = new RpcClient(node.get())) {
-            return step.take(registrar(rpc, funding.get()), key(masternode.key()).orElseThrow());
+        try (StateLock _ = coins.get()) {
+            return request.attempt(
+                    key(masternode.key()).orElseThrow(),
+                    funding.get(),
+                    Genesis.parse(StateFiles.readText(network.genesis()).orElseThrow()),
+                    node.get(),
+                    new RegistrationFiles(network.registrations()),
+                    clock);
         }
-    }
-
-    private Registrar registrar(RpcClient rpc, OwnedKey funding) {
-        return new Registrar(
-                Genesis.parse(StateFiles.readText(network.genesis()).orElseThrow()),
-                rpc,
-                funding,
-                new RegistrationFiles(network.registrations()),
-                clock);
     }
 
     private static Optional<MasternodeKey> key(Path file) {
@@ -115,16 +94,8 @@ final class LocalRegistrar {
     private Optional<NodeAccess> synced() {
         return network.nodes().stream()
                 .filter(node -> node.running().isPresent())
-                .filter(node -> client.poll(ports.rpcUri(slot(node)), "").ready())
-                .map(node -> new NodeAccess(ports.rpcUri(slot(node)), secret(node)))
+                .map(node -> node.access(ports))
+                .filter(node -> client.poll(node.uri(), "").ready())
                 .findFirst();
-    }
-
-    private static int slot(NodeFolder node) {
-        return node.assignment().map(Assignment::slot).orElseThrow();
-    }
-
-    private static Optional<String> secret(NodeFolder node) {
-        return StateFiles.readText(node.cookie()).map(String::strip);
     }
 }
