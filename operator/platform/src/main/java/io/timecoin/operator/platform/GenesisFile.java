@@ -2,11 +2,13 @@ package io.timecoin.operator.platform;
 
 import io.timecoin.api.Amounts;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.masternode.AdmissionRule;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +43,7 @@ public final class GenesisFile {
             Instant created,
             List<Genesis.Allocation> funding) {
         ChainSpec chain = network.getSpec().chain();
-        NetworkType type = type(chain);
+        NetworkType type = networkType(chain.network());
         int interval = Math.toIntExact(chain.blockInterval().duration().toSeconds());
         Genesis genesis =
                 new Genesis(
@@ -77,8 +79,9 @@ public final class GenesisFile {
         };
     }
 
-    private static NetworkType type(ChainSpec chain) {
-        return switch (chain.network()) {
+    /** Returns the protocol's counterpart of a spec's network. */
+    public static NetworkType networkType(ChainNetwork network) {
+        return switch (network) {
             case TESTNET -> NetworkType.TESTNET;
             case MAINNET -> NetworkType.MAINNET;
         };

@@ -1,14 +1,18 @@
 package io.timecoin.timenet.container;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
+
 import io.timecoin.crds.v1alpha1.ImageReference;
+import io.timecoin.node.chain.NetworkType;
 import io.timecoin.timenet.image.Image;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Assembles the masternode container image. */
 final class NodeImage {
@@ -18,8 +22,10 @@ final class NodeImage {
     /** The node's default data directory, where the operator mounts a volume. */
     private static final Path DATA = Path.of("/var/lib/time");
 
-    /** The P2P and RPC ports of Mainnet and Testnet (run-locally.md). */
-    private static final List<Integer> PORTS = List.of(24_000, 24_001, 24_100, 24_101);
+    private static final List<Integer> PORTS =
+            Stream.of(NetworkType.values())
+                    .flatMap(type -> Stream.of(type.p2pPort(), type.rpcPort()))
+                    .toList();
 
     private static final List<String> RUN = List.of("run", "--config", "/etc/time/node.yaml");
 

@@ -3,10 +3,11 @@ package io.timecoin.timenet.kubernetes;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.NetworkType;
+import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.timenet.platform.NetworkAccess;
+
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +19,7 @@ final class ClusterAccess {
     static NetworkAccess of(ClusterNetwork network, Optional<Genesis> genesis) {
         Names names = new Names(network.name());
         TimeNetworkSpec spec = network.desired().getSpec();
-        int port =
-                switch (spec.chain().network()) {
-                    case TESTNET -> NetworkType.TESTNET.rpcPort();
-                    case MAINNET -> NetworkType.MAINNET.rpcPort();
-                };
+        int port = GenesisFile.networkType(spec.chain().network()).rpcPort();
         String scheme = spec.rpc().tls() == null ? "http" : "https";
         String kubeconfig = network.cluster().kubectlHint();
         return new NetworkAccess(

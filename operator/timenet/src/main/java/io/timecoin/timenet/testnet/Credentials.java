@@ -2,15 +2,18 @@ package io.timecoin.timenet.testnet;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
+
 import java.util.Map;
 
 /**
@@ -64,10 +67,7 @@ record Credentials(String token, Mnemonic phrase) {
     }
 
     static NetworkType typeOf(TimeNetwork network) {
-        return switch (network.getSpec().chain().network()) {
-            case TESTNET -> NetworkType.TESTNET;
-            case MAINNET -> NetworkType.MAINNET;
-        };
+        return GenesisFile.networkType(network.getSpec().chain().network());
     }
 
     /** Omits the secrets, so that they never reach a log. */

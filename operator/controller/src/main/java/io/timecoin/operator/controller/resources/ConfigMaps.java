@@ -10,6 +10,7 @@ import io.timecoin.operator.platform.EndorsementList;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+
 import java.util.List;
 import java.util.Map;
 
@@ -27,7 +28,7 @@ public final class ConfigMaps {
 
     /** Builds the immutable genesis ConfigMap, which is retained whenever a volume or key is. */
     public static ConfigMap genesis(TimeNetwork network, String text) {
-        Names names = new Names(network.getMetadata().getName());
+        Names names = Names.of(network);
         Map<String, String> labels = Labels.ofNetwork(names.network());
         return new ConfigMapBuilder()
                 .withMetadata(Metadata.ofIdentity(network, names.genesis(), labels))
@@ -38,7 +39,7 @@ public final class ConfigMaps {
 
     /** The lists of peers, endorsed masternodes and accepted recoveries; nodes reload them when they change. */
     public static ConfigMap peers(TimeNetwork network, List<MasternodeIdentity> masternodes) {
-        Names names = new Names(network.getMetadata().getName());
+        Names names = Names.of(network);
         List<PeerList.Entry> entries =
                 masternodes.stream()
                         .map(masternode ->
@@ -53,8 +54,7 @@ public final class ConfigMaps {
                         .map(masternode -> NodeId.of(masternode.key()).toHex())
                         .toList();
         return new ConfigMapBuilder()
-                .withMetadata(
-                        Metadata.owned(network, names.peers(), Labels.ofNetwork(names.network())))
+                .withMetadata(Metadata.owned(network, names.peers()))
                 .addToData(PEERS_FILE, PeerList.render(entries, network.getSpec().peers()))
                 .addToData(
                         EndorsementList.FILE,
@@ -80,13 +80,8 @@ public final class ConfigMaps {
 
     /** Builds an immutable settings ConfigMap, named after the hash of its text. */
     public static ConfigMap settings(TimeNetwork network, NodeConfigFile settings) {
-        Names names = new Names(network.getMetadata().getName());
         return new ConfigMapBuilder()
-                .withMetadata(
-                        Metadata.owned(
-                                network,
-                                names.settings(settings.hash()),
-                                Labels.ofNetwork(names.network())))
+                .withMetadata(Metadata.owned(network, Names.of(network).settings(settings.hash())))
                 .withImmutable(true)
                 .withData(Map.of(SETTINGS_FILE, settings.yaml()))
                 .build();
@@ -97,7 +92,7 @@ public final class ConfigMaps {
         return "%s.%s.%s.svc:%d"
                 .formatted(
                         pod,
-                        new Names(network.getMetadata().getName()).peerService(),
+                        Names.of(network).peerService(),
                         network.getMetadata().getNamespace(),
                         Ports.of(network.getSpec().chain().network()).p2p());
     }

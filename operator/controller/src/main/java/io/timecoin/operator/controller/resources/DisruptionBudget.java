@@ -23,20 +23,20 @@ public final class DisruptionBudget {
 
     /** Builds the budget for tier None: half of the nodes, and at least one, may be evicted, so drains can finish. */
     public static PodDisruptionBudget ofRpcNodes(TimeNetwork network, int nodes) {
-        String name = new Names(network.getMetadata().getName()).rpcOnlyService();
+        String name = Names.of(network).rpcOnlyService();
         return budget(network, name, "In", Math.max(0, nodes - Math.max(1, nodes / 2)));
     }
 
     private static PodDisruptionBudget budget(
             TimeNetwork network, String name, String tierOperator, int leastPods) {
-        String networkName = network.getMetadata().getName();
+
         return new PodDisruptionBudgetBuilder()
-                .withMetadata(Metadata.owned(network, name, Labels.ofNetwork(networkName)))
+                .withMetadata(Metadata.owned(network, name))
                 .withNewSpec()
                 .withMinAvailable(new IntOrString(leastPods))
                 .withUnhealthyPodEvictionPolicy("AlwaysAllow")
                 .withNewSelector()
-                .withMatchLabels(Labels.selectingPods(networkName))
+                .withMatchLabels(Labels.selectingPods(network.getMetadata().getName()))
                 .addNewMatchExpression()
                 .withKey(Labels.TIER)
                 .withOperator(tierOperator)

@@ -6,8 +6,8 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.timecoin.operator.platform.kubernetes.SecretEntries;
+
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,13 +18,11 @@ public final class FundingSecret {
     /** Returns the name from the spec, or else one derived from the network's name. */
     public static String name(TimeNetwork network) {
         return Optional.ofNullable(network.getSpec().chain().fundingSecret())
-                .orElseGet(() -> new Names(network.getMetadata().getName()).fundingSecret());
+                .orElseGet(() -> Names.of(network).fundingSecret());
     }
 
     /** The Secret of a new key. */
     public static Secret of(TimeNetwork network, MasternodeKey key) {
-        String text =
-                Base64.getEncoder().encodeToString(key.pem().getBytes(StandardCharsets.US_ASCII));
         return new SecretBuilder()
                 .withMetadata(
                         Metadata.ofIdentity(
@@ -32,7 +30,7 @@ public final class FundingSecret {
                                 name(network),
                                 Labels.ofNetwork(network.getMetadata().getName())))
                 .withType("Opaque")
-                .withData(Map.of(Names.KEY_ENTRY, text))
+                .withData(Map.of(Names.KEY_ENTRY, SecretEntries.encode(key.pem())))
                 .build();
     }
 
@@ -42,10 +40,7 @@ public final class FundingSecret {
      * @throws IllegalArgumentException if it has no usable key
      */
     public static MasternodeKey key(Secret secret) {
-        return Optional.ofNullable(secret.getData())
-                .map(data -> data.get(Names.KEY_ENTRY))
-                .map(text ->
-                        new String(Base64.getDecoder().decode(text), StandardCharsets.US_ASCII))
+        return SecretEntries.find(secret, Names.KEY_ENTRY)
                 .map(MasternodeKey::parse)
                 .orElseThrow(() -> new IllegalArgumentException("it is missing"));
     }

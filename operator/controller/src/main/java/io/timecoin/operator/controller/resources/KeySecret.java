@@ -9,6 +9,7 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class KeySecret {
             MasternodeKey key,
             Optional<SecretRef> brought,
             String rpcToken) {
-        String networkName = network.getMetadata().getName();
+        Names names = Names.of(network);
         Map<String, String> data = new LinkedHashMap<>();
         data.put(Names.KEY_ENTRY, SecretEntries.encode(key.pem()));
         data.put(PUBLIC_KEY, SecretEntries.encode(key.publicKey().toHex()));
@@ -43,8 +44,8 @@ public final class KeySecret {
                 .withMetadata(
                         Metadata.ofIdentity(
                                 network,
-                                new Names(networkName).keySecret(masternode.name()),
-                                masternode.labels(networkName)))
+                                names.keySecret(masternode.name()),
+                                masternode.labels(names.network())))
                 .editMetadata()
                 .addToAnnotations(Labels.KEY_SOURCE, source(brought))
                 .endMetadata()

@@ -12,6 +12,7 @@ import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,7 +39,7 @@ public final class MasternodeStatefulSet {
             VolumeClaim claim,
             String genesis,
             boolean isAsleep) {
-        Names names = new Names(network.getMetadata().getName());
+        Names names = Names.of(network);
         SortedMap<String, String> selected = Labels.selectingPods(names.network());
         selected.put(Labels.MASTERNODE, masternode.name());
         SortedMap<String, String> stamped = masternode.labels(names.network());

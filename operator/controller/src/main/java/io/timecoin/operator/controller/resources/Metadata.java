@@ -4,12 +4,19 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.platform.kubernetes.Labels;
+
 import java.util.List;
 import java.util.Map;
 
 /** Builds the metadata of a network's objects. */
 public final class Metadata {
     private Metadata() {}
+
+    /** Builds the metadata of a network-wide object that is garbage-collected with its network. */
+    public static ObjectMeta owned(TimeNetwork network, String name) {
+        return owned(network, name, Labels.ofNetwork(network.getMetadata().getName()));
+    }
 
     /** Builds the metadata of an object that is garbage-collected with its network. */
     public static ObjectMeta owned(TimeNetwork network, String name, Map<String, String> labels) {

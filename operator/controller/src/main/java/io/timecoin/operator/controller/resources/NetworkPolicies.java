@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.spec.ServiceSpec;
 import io.timecoin.crds.v1alpha1.spec.ServiceType;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ public final class NetworkPolicies {
         String name = network.getMetadata().getName();
         return Optional.of(
                 new NetworkPolicyBuilder()
-                        .withMetadata(Metadata.owned(network, name, Labels.ofNetwork(name)))
+                        .withMetadata(Metadata.owned(network, name))
                         .withNewSpec()
                         .withNewPodSelector()
                         .withMatchLabels(Labels.selectingPods(name))

@@ -16,6 +16,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,7 +174,7 @@ final class PodTemplate {
     }
 
     private static List<Volume> volumes(TimeNetwork network, NodeConfigFile settings) {
-        Names names = new Names(network.getMetadata().getName());
+        Names names = Names.of(network);
         return List.of(
                 genesis(network, names),
                 configMap("peers", names.peers()),

@@ -1,6 +1,8 @@
 package io.timecoin.operator.controller.resources;
 
 import io.timecoin.crds.v1alpha1.spec.ChainNetwork;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.operator.platform.GenesisFile;
 
 /** Holds a node's P2P and RPC ports (run-locally.md). */
 public record Ports(int p2p, int rpc) {
@@ -8,9 +10,7 @@ public record Ports(int p2p, int rpc) {
     public static final String P2P = "p2p";
 
     public static Ports of(ChainNetwork network) {
-        return switch (network) {
-            case TESTNET -> new Ports(24_100, 24_101);
-            case MAINNET -> new Ports(24_000, 24_001);
-        };
+        NetworkType type = GenesisFile.networkType(network);
+        return new Ports(type.p2pPort(), type.rpcPort());
     }
 }

@@ -113,7 +113,7 @@ public record RevisionContent(String id, String image, SortedMap<String, PodTemp
 
     /** Builds the metadata of a ControllerRevision. */
     public static ObjectMeta metadata(TimeNetwork network, String id) {
-        Names names = new Names(network.getMetadata().getName());
+        Names names = Names.of(network);
         SortedMap<String, String> labels = Labels.ofNetwork(names.network());
         labels.put(Labels.REVISION, id);
         return Metadata.owned(network, names.revision(id), labels);

@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TlsSpec;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.kubernetes.Names;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +31,7 @@ public final class RpcVolumes {
 
     static List<Volume> volumes(TimeNetwork network) {
         List<Volume> volumes = new ArrayList<>();
-        Volume tokens =
-                secret(CLIENT_TOKENS, new Names(network.getMetadata().getName()).rpcClientSecret());
+        Volume tokens = secret(CLIENT_TOKENS, Names.of(network).rpcClientSecret());
         // A masternode must be able to start while somebody replaces this Secret.
         tokens.getSecret().setOptional(true);
         volumes.add(tokens);

@@ -11,6 +11,7 @@ import io.timecoin.crds.v1alpha1.spec.ServiceType;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -23,11 +24,9 @@ public final class Services {
 
     /** Builds the headless Service. It publishes unready Pods, which become ready by connecting to each other. */
     public static Service peers(TimeNetwork network) {
-        Names names = new Names(network.getMetadata().getName());
+        Names names = Names.of(network);
         return new ServiceBuilder()
-                .withMetadata(
-                        Metadata.owned(
-                                network, names.peerService(), Labels.ofNetwork(names.network())))
+                .withMetadata(Metadata.owned(network, names.peerService()))
                 .withNewSpec()
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(true)
@@ -39,10 +38,9 @@ public final class Services {
 
     /** Builds the Service for JSON-RPC, status and metrics, which routes to synced nodes. */
     public static Service rpc(TimeNetwork network) {
-        Names names = new Names(network.getMetadata().getName());
         return exposed(
                 network,
-                names.rpcService(),
+                Names.of(network).rpcService(),
                 network.getSpec().rpc().service(),
                 port(Names.RPC_PORT, ports(network).rpc()));
     }
@@ -55,7 +53,7 @@ public final class Services {
         if (network.getSpec().masternodes().stream().noneMatch(pool -> pool.tier() == Tier.NONE)) {
             return Optional.empty();
         }
-        Names names = new Names(network.getMetadata().getName());
+        Names names = Names.of(network);
         ServicePort port = port(Names.RPC_PORT, ports(network).rpc());
         port.setName("rpc-only");
         Service service = exposed(network, names.rpcOnlyService(), ServiceSpec.DEFAULT, port);
@@ -69,7 +67,7 @@ public final class Services {
      */
     public static List<Service> externalPeers(
             TimeNetwork network, List<MasternodeIdentity> masternodes) {
-        Names names = new Names(network.getMetadata().getName());
+        Names names = Names.of(network);
         ServiceSpec wanted = network.getSpec().p2p().service();
         if (wanted.perMasternode()) {
             return masternodes.stream()
@@ -116,15 +114,15 @@ public final class Services {
 
     private static Service exposed(
             TimeNetwork network, String name, ServiceSpec wanted, ServicePort port) {
-        String networkName = network.getMetadata().getName();
+
         return new ServiceBuilder()
-                .withMetadata(Metadata.owned(network, name, Labels.ofNetwork(networkName)))
+                .withMetadata(Metadata.owned(network, name))
                 .editMetadata()
                 .withAnnotations(wanted.annotations())
                 .endMetadata()
                 .withNewSpec()
                 .withType(type(wanted.type()))
-                .withSelector(Labels.selectingPods(networkName))
+                .withSelector(Labels.selectingPods(network.getMetadata().getName()))
                 .withPorts(port)
                 .withLoadBalancerSourceRanges(wanted.loadBalancerSourceRanges())
                 .withExternalTrafficPolicy(

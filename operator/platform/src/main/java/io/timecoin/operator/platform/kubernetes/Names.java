@@ -1,5 +1,7 @@
 package io.timecoin.operator.platform.kubernetes;
 
+import io.timecoin.crds.v1alpha1.TimeNetwork;
+
 /**
  * Derives the names of a network's Kubernetes objects.
  *
@@ -32,6 +34,10 @@ public record Names(String network) {
 
     /** Port of the console's Pod and of its Service. */
     public static final int CONSOLE_PORT = 8081;
+
+    public static Names of(TimeNetwork network) {
+        return new Names(network.getMetadata().getName());
+    }
 
     /** Deployment, Service, Secret, RBAC objects and request ConfigMap of the console. */
     public String console() {
