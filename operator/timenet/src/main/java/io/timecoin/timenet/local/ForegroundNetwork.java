@@ -13,8 +13,8 @@ import io.timecoin.timenet.local.supervisor.Supervisor;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
+
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /** A local network that this process supervises itself, and that stops with it. */
@@ -41,10 +41,7 @@ public final class ForegroundNetwork {
     public static ForegroundNetwork prepare(
             CliContext context, TimeNetwork wanted, PortBlock ports, String source)
             throws IOException {
-        List<String> beyond = LocalPlatform.unsupportedSettings(wanted);
-        if (!beyond.isEmpty()) {
-            throw CommandException.refused(source, beyond);
-        }
+        LocalPlatform.requireSupported(wanted, source);
         NetworkFolder folder = Networks.of(context).network(wanted.getMetadata().getName());
         NetworkFiles files = new NetworkFiles(context, folder);
         Optional<TimeNetwork> stored = folder.desired();

@@ -1,9 +1,13 @@
 package io.timecoin.timenet.local;
 
+import io.timecoin.api.NodeAccess;
+import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.timenet.platform.NetworkAccess;
 import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.NodeFolder;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,15 +20,13 @@ final class LocalAccess {
     static NetworkAccess of(LocalNetwork network) {
         NetworkFolder folder = network.folder();
         List<NetworkAccess.Endpoint> nodes = new ArrayList<>();
-        new ConsoleView(network)
-                .nodes()
-                .forEach((name, node) ->
-                        node.secret()
-                                .filter(_ -> folder.node(name).running().isPresent())
-                                .ifPresent(cookie ->
-                                        nodes.add(
-                                                new NetworkAccess.Endpoint(
-                                                        name, node.uri(), cookie))));
+        PortBlock ports = network.ports();
+        for (NodeFolder node : folder.nodes()) {
+            NodeAccess rpc = node.access(ports);
+            if (node.running().isPresent() && rpc.secret().isPresent()) {
+                nodes.add(new NetworkAccess.Endpoint(node.name(), rpc.uri(), rpc.secret().get()));
+            }
+        }
         Optional<NetworkAccess.Endpoint> first =
                 nodes.stream().min(Comparator.comparing(NetworkAccess.Endpoint::rpcUrl));
         return new NetworkAccess(

@@ -33,9 +33,9 @@ import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkAccess;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.RunningNodes;
-import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
             return new MasternodeTable(
                             driver.observe(desired()),
                             isSupervised(),
-                            node -> "http://127.0.0.1:" + ports.rpc(slot(node)))
+                            node -> "http://127.0.0.1:" + ports.rpc(folder.node(node).slot()))
                     .table();
         }
     }
@@ -148,10 +148,6 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
                     context.clock().instant(),
                     resumes);
         }
-    }
-
-    private int slot(String node) {
-        return folder.node(node).assignment().map(Assignment::slot).orElse(0);
     }
 
     @Override
@@ -247,7 +243,7 @@ public record LocalNetwork(CliContext context, NetworkFolder folder) implements 
                             .formatted(masternode, arguments()));
         }
         NodeFolder node = masternode(masternode);
-        int slot = slot(masternode);
+        int slot = node.slot();
         if (node.running().isEmpty()) {
             PortBlock.requireFree(List.of(ports().rpc(slot), ports().p2p(slot)));
         }

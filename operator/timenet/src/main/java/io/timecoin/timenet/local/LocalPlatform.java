@@ -22,6 +22,7 @@ import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,10 +54,7 @@ public record LocalPlatform(
     public NetworkClient createOrUpdate(TimeNetwork file, String source) throws IOException {
         NetworkFolder folder = Networks.of(context).network(file.getMetadata().getName());
         TimeNetwork applied = preserveRecovery(folder, file);
-        List<String> beyond = unsupportedSettings(applied);
-        if (!beyond.isEmpty()) {
-            throw CommandException.refused(source, beyond);
-        }
+        requireSupported(applied, source);
         boolean changed;
         boolean wasUp;
         try (StateLock _ = folder.acquireCommandLock()) {
@@ -133,8 +131,16 @@ public record LocalPlatform(
         return ProposedChange.of(old, wanted, new LocalNetwork(context, folder).forecast(wanted));
     }
 
+    /** Refuses a manifest that has {@link #unsupportedSettings}. */
+    static void requireSupported(TimeNetwork network, String source) {
+        List<String> reasons = unsupportedSettings(network);
+        if (!reasons.isEmpty()) {
+            throw CommandException.refused(source, reasons);
+        }
+    }
+
     /** Lists the settings that the CRD allows but the local platform does not support. */
-    static List<String> unsupportedSettings(TimeNetwork network) {
+    private static List<String> unsupportedSettings(TimeNetwork network) {
         List<String> reasons = new ArrayList<>();
         int masternodes = Masternodes.of(network.getSpec()).size();
         if (masternodes > PortBlock.MAX_MASTERNODES) {
@@ -205,22 +211,14 @@ public record LocalPlatform(
         boolean fileEndorses =
                 Stream.concat(Stream.of(applied), folder.applied().stream())
                         .anyMatch(file -> !file.getSpec().endorse().isEmpty());
-        TimeNetwork wanted = preserveUpgrade(manifests, folder, applied, known);
-        return fileEndorses || known.getSpec().endorse().isEmpty()
-                ? wanted
-                : manifests.withEndorsed(wanted, known.getSpec().endorse());
-    }
-
-    private TimeNetwork preserveUpgrade(
-            ManifestLoader manifests,
-            NetworkFolder folder,
-            TimeNetwork applied,
-            TimeNetwork known) {
-        Optional<String> before = folder.applied().map(network -> network.getSpec().image());
+        Optional<String> before = folder.applied().map(file -> file.getSpec().image());
         Optional<String> kept = ImageOverride.of(before, known, folder.status(), applied);
         kept.ifPresent(
                 image -> context.terminal().printErr(ImageOverride.notice(folder.name(), image)));
-        return kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+        TimeNetwork wanted = kept.map(image -> manifests.withImage(applied, image)).orElse(applied);
+        return fileEndorses || known.getSpec().endorse().isEmpty()
+                ? wanted
+                : manifests.withEndorsed(wanted, known.getSpec().endorse());
     }
 
     @Override

@@ -17,9 +17,9 @@ import io.timecoin.timenet.local.ForegroundNetwork;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.local.process.NodeProcesses;
 import io.timecoin.timenet.local.process.ProcessStep;
-import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -210,7 +210,6 @@ final class Testnet {
     }
 
     private URI rpc(NodeFolder node) {
-        return new PortBlock(TestnetLayout.NODE_PORT_BASE)
-                .rpcUri(node.assignment().map(Assignment::slot).orElse(0));
+        return new PortBlock(TestnetLayout.NODE_PORT_BASE).rpcUri(node.slot());
     }
 }

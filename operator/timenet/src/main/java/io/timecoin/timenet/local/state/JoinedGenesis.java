@@ -6,7 +6,7 @@ import io.timecoin.crds.v1alpha1.spec.JoinSpec;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.platform.JoinedChain;
 import io.timecoin.timenet.state.NetworkFolder;
-import io.timecoin.timenet.state.NodeFolder;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,22 +24,18 @@ public final class JoinedGenesis {
             return;
         }
         network.nodes().stream()
-                .map(NodeFolder::data)
-                .flatMap(data ->
-                        readFetched(data.resolve(GENESIS_FILE), join.genesisHash()).stream())
+                .flatMap(node -> read(node.data().resolve(GENESIS_FILE)).stream())
+                .filter(genesis -> genesis.hash().toHex().equals(join.genesisHash()))
                 .findFirst()
                 .ifPresent(genesis -> StateFiles.writeText(network.genesis(), genesis.toJson()));
     }
 
     /** The network with the block interval and admission of the chain that it joined, if any. */
     public static TimeNetwork resolve(NetworkFolder network, TimeNetwork desired) {
-        return JoinedChain.resolve(
-                desired, () -> StateFiles.readText(network.genesis()).map(Genesis::parse));
+        return JoinedChain.resolve(desired, () -> read(network.genesis()));
     }
 
-    private static Optional<Genesis> readFetched(Path file, String hash) {
-        return StateFiles.readText(file)
-                .map(Genesis::parse)
-                .filter(genesis -> genesis.hash().toHex().equals(hash));
+    private static Optional<Genesis> read(Path file) {
+        return StateFiles.readText(file).map(Genesis::parse);
     }
 }

@@ -12,10 +12,10 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.TestnetFunding;
 import io.timecoin.timenet.local.process.SupervisorProcess;
-import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
 import io.timecoin.timenet.state.NodeFolder;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -96,12 +96,7 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
     }
 
     private static Stream<Integer> portBases(NetworkFolder other) {
-        int slots =
-                other.nodes().stream()
-                        .flatMap(node -> node.assignment().stream())
-                        .mapToInt(assignment -> assignment.slot() + 1)
-                        .max()
-                        .orElse(0);
+        int slots = other.nodes().stream().mapToInt(node -> node.slot() + 1).max().orElse(0);
         return StateFiles.read(other.ports(), PortBlock.class).stream()
                 .flatMap(ports -> ports.bases(slots).boxed());
     }
@@ -140,13 +135,8 @@ public record NetworkFiles(CliContext context, NetworkFolder network) {
         PortBlock.requireFree(
                 network.nodes().stream()
                         .filter(node -> node.running().isEmpty())
-                        .flatMap(node -> portsOf(node, ports))
+                        .map(NodeFolder::slot)
+                        .flatMap(slot -> Stream.of(ports.rpc(slot), ports.p2p(slot)))
                         .toList());
-    }
-
-    private static Stream<Integer> portsOf(NodeFolder node, PortBlock ports) {
-        return node.assignment().stream()
-                .map(Assignment::slot)
-                .flatMap(slot -> Stream.of(ports.rpc(slot), ports.p2p(slot)));
     }
 }

@@ -85,10 +85,12 @@ public record NodeProvisioner(NetworkFolder network, PortBlock ports) {
     }
 
     private Optional<PeerList.Entry> peer(NodeFolder node) {
-        int slot = node.assignment().map(Assignment::slot).orElseThrow();
+
         return node.publicKey()
                 .map(PublicKey::fromHex)
-                .map(key -> new PeerList.Entry(node.name(), key, NodeFiles.local(ports.p2p(slot))));
+                .map(key ->
+                        new PeerList.Entry(
+                                node.name(), key, NodeFiles.local(ports.p2p(node.slot()))));
     }
 
     private Assignment ensureAssignment(NodeFolder node, Masternodes.Desired wanted) {
@@ -108,10 +110,7 @@ public record NodeProvisioner(NetworkFolder network, PortBlock ports) {
 
     private int freeSlot() {
         Set<Integer> taken =
-                network.nodes().stream()
-                        .flatMap(node -> node.assignment().stream())
-                        .map(Assignment::slot)
-                        .collect(Collectors.toSet());
+                network.nodes().stream().map(NodeFolder::slot).collect(Collectors.toSet());
         return IntStream.range(0, PortBlock.MAX_SLOTS)
                 .filter(slot -> !taken.contains(slot))
                 .findFirst()
