@@ -6,10 +6,12 @@ import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.container.ContainerBuild;
-import io.timecoin.timenet.container.JavaRuntime;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
-import io.timecoin.timenet.image.ImageStore;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Implements {@code timenet release}, which builds all release artifacts. */
 @Command(
@@ -131,13 +131,11 @@ final class ReleaseCommand implements Callable<Integer> {
             throws IOException {
         Path root = context.requireCheckout();
         Instant time = Distribution.releaseTime(root);
-        Map<Architecture, Path> runtimes = new EnumMap<>(Architecture.class);
+        Map<Architecture, Path> runtimes = new EnumMap<>(givenJavas);
         for (Architecture architecture : processors) {
-            runtimes.put(
-                    architecture,
-                    givenJavas.containsKey(architecture)
-                            ? givenJavas.get(architecture)
-                            : linkedJava());
+            if (!runtimes.containsKey(architecture)) {
+                runtimes.put(architecture, ContainerBuild.on(context).runtime().home());
+            }
         }
         packager.write(folder, runtimes, time);
         MavenArtifacts.copy(root, folder, context.terminal()::printErr);
@@ -184,12 +182,5 @@ final class ReleaseCommand implements Callable<Integer> {
             }
         }
         return given;
-    }
-
-    private Path linkedJava() throws IOException {
-        return JavaRuntime.linkedIn(
-                        ImageStore.of(context).root().resolve(".containers"),
-                        context.terminal()::printErr)
-                .home();
     }
 }

@@ -7,8 +7,8 @@ import io.timecoin.timenet.container.ContainerBuild;
 import io.timecoin.timenet.container.ImageIndex;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
-import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.testnet.TestnetLayout;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ record ReleaseImages(CliContext context, String version, String base, Optional<S
 
     /** Logs in to the registry and pulls the base image, so that either fails before minutes of packaging. */
     void prepare(List<Architecture> processors) throws IOException {
-        ContainerBuild build = build(context.clock());
+        ContainerBuild build = ContainerBuild.on(context);
         try {
             if (registry.isPresent()) {
                 index(Distribution.REPOSITORY, processors).requireRegistry();
@@ -51,7 +51,7 @@ record ReleaseImages(CliContext context, String version, String base, Optional<S
     }
 
     void write(Path folder, List<Architecture> processors, Instant time) throws IOException {
-        ContainerBuild build = build(Clock.fixed(time, ZoneOffset.UTC));
+        ContainerBuild build = ContainerBuild.on(context, Clock.fixed(time, ZoneOffset.UTC));
         for (String program : PROGRAMS) {
             ImageIndex index = index(program, processors);
             for (Architecture architecture : processors) {
@@ -65,14 +65,6 @@ record ReleaseImages(CliContext context, String version, String base, Optional<S
                 index.push();
             }
         }
-    }
-
-    private ContainerBuild build(Clock clock) {
-        return new ContainerBuild(
-                context.requireCheckout(),
-                ImageStore.of(context).root().resolve(".containers"),
-                clock,
-                context.terminal()::printErr);
     }
 
     private ImageIndex index(String program, List<Architecture> processors) {

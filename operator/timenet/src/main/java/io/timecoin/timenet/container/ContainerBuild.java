@@ -11,6 +11,7 @@ import io.timecoin.timenet.image.TrainedCaches;
 import io.timecoin.timenet.image.Training;
 import io.timecoin.timenet.local.NodeTraining;
 import io.timecoin.timenet.testnet.TestnetLayout;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -34,11 +35,21 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
 
     /** Creates a builder for the context's checkout. */
     public static ContainerBuild on(CliContext context) {
+        return on(context, context.clock());
+    }
+
+    /** Creates a builder whose images carry the time of this clock. */
+    public static ContainerBuild on(CliContext context, Clock clock) {
         return new ContainerBuild(
                 context.requireCheckout(),
                 ImageStore.of(context).root().resolve(".containers"),
-                context.clock(),
+                clock,
                 context.terminal()::printErr);
+    }
+
+    /** Returns the Java runtime for this machine's images and packages, linking it on first use. */
+    public JavaRuntime runtime() throws IOException {
+        return JavaRuntime.linkedIn(work, say);
     }
 
     /** Whether the reference names the single-container testnet image. */
@@ -74,21 +85,9 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
                     .archive(untrained(name, settings, Architecture.current()), file);
             return;
         }
-        JavaRuntime runtime = JavaRuntime.linkedIn(work, say);
-        ContainerImage image =
-                isOperator(name)
-                        ? trainedOperator(name, settings, runtime)
-                        : node(
-                                name,
-                                settings,
-                                Distribution.ofCheckout(checkout),
-                                new TrainedCaches(
-                                        runtime.caches(),
-                                        new NodeTraining(runtime.java(), clock, say)),
-                                isTestnet(name)
-                                        ? new TestnetTraining(runtime, say).cacheOf(checkout)
-                                        : Optional.empty());
-        writer(new BaseImage.Scratch(runtime), Architecture.current()).archive(image, file);
+        JavaRuntime runtime = runtime();
+        writer(new BaseImage.Scratch(runtime), Architecture.current())
+                .archive(trained(name, settings, runtime), file);
     }
 
     /**
@@ -130,38 +129,30 @@ public record ContainerBuild(Path checkout, Path work, Clock clock, Consumer<Str
     private ContainerImage untrained(
             ImageReference name, Map<String, String> settings, Architecture architecture)
             throws IOException {
-        return isOperator(name)
-                ? operator(
-                        name,
-                        settings,
-                        OperatorProgram.ofCheckout(checkout, architecture),
-                        Optional.empty())
-                : node(
-                        name,
-                        settings,
-                        Distribution.ofCheckout(checkout).with(architecture.natives(checkout)),
-                        Training.NONE,
-                        Optional.empty());
+        if (isOperator(name)) {
+            OperatorProgram program = OperatorProgram.ofCheckout(checkout, architecture);
+            return OperatorImage.of(name, settings, checkout, program, Optional.empty());
+        }
+        Distribution node = Distribution.ofCheckout(checkout).with(architecture.natives(checkout));
+        return node(name, settings, node, Training.NONE, Optional.empty());
     }
 
-    private ContainerImage trainedOperator(
+    private ContainerImage trained(
             ImageReference name, Map<String, String> settings, JavaRuntime runtime)
             throws IOException {
-        OperatorProgram program = OperatorProgram.ofCheckout(checkout, Architecture.current());
-        return operator(
-                name,
-                settings,
-                program,
-                new OperatorTraining(runtime, clock, say).cacheOf(program));
-    }
-
-    private ContainerImage operator(
-            ImageReference name,
-            Map<String, String> settings,
-            OperatorProgram program,
-            Optional<Path> cache)
-            throws IOException {
-        return OperatorImage.of(name, settings, checkout, program, cache);
+        if (isOperator(name)) {
+            OperatorProgram program = OperatorProgram.ofCheckout(checkout, Architecture.current());
+            Optional<Path> cache = new OperatorTraining(runtime, clock, say).cacheOf(program);
+            return OperatorImage.of(name, settings, checkout, program, cache);
+        }
+        Distribution node = Distribution.ofCheckout(checkout);
+        Training training =
+                new TrainedCaches(runtime.caches(), new NodeTraining(runtime.java(), clock, say));
+        Optional<Path> testnetCache =
+                isTestnet(name)
+                        ? new TestnetTraining(runtime, say).cacheOf(checkout)
+                        : Optional.empty();
+        return node(name, settings, node, training, testnetCache);
     }
 
     private ContainerImage node(

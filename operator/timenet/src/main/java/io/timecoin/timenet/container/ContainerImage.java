@@ -1,7 +1,9 @@
 package io.timecoin.timenet.container;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
+
 import io.timecoin.crds.v1alpha1.ImageReference;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,31 +47,5 @@ record ContainerImage(
         nativeLibraries = List.copyOf(nativeLibraries);
         layers = List.copyOf(layers);
         healthCheck = List.copyOf(healthCheck);
-    }
-
-    /** Without a health check, for images that Kubernetes probes. */
-    ContainerImage(
-            ImageReference name,
-            String title,
-            String commit,
-            Map<String, String> environment,
-            List<String> javaArguments,
-            List<String> arguments,
-            List<Integer> ports,
-            Optional<Path> data,
-            List<Path> nativeLibraries,
-            List<FileEntriesLayer> layers) {
-        this(
-                name,
-                title,
-                commit,
-                environment,
-                javaArguments,
-                arguments,
-                ports,
-                data,
-                nativeLibraries,
-                layers,
-                List.of());
     }
 }

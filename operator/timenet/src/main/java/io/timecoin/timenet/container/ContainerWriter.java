@@ -19,11 +19,13 @@ import com.google.cloud.tools.jib.api.buildplan.Platform;
 import com.google.cloud.tools.jib.api.buildplan.Port;
 import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
 import com.google.cloud.tools.jib.json.JsonTemplateMapper;
+
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.NativeCode;
+
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -83,10 +85,7 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
         Files.createDirectories(folder);
         Path writing = Files.createTempFile(folder, ".writing-", ".tar");
         try {
-            write(
-                    image,
-                    Containerizer.to(TarImage.at(writing).named(jibName(image)))
-                            .setAllowInsecureRegistries(isBaseOnThisMachine()));
+            write(image, toArchive(writing, jibName(image)));
             Files.setPosixFilePermissions(writing, READABLE);
             Files.move(writing, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
@@ -125,23 +124,16 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
         }
         Path folder = Files.createTempDirectory("timenet-base-");
         try {
-            TarImage copy = TarImage.at(folder.resolve("base.tar")).named(jibName("base"));
+            Containerizer copy = toArchive(folder.resolve("base.tar"), jibName("base"));
             Jib.from(inRegistry(name))
-                    .setPlatforms(Set.of(new Platform(architecture.label(), "linux")))
-                    .containerize(
-                            cached(Containerizer.to(copy))
-                                    .setAllowInsecureRegistries(isBaseOnThisMachine())
-                                    .setOfflineMode(unreachable.isPresent()));
+                    .setPlatforms(platforms())
+                    .containerize(cached(copy).setOfflineMode(unreachable.isPresent()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw CommandException.failed(notPulled(name, "interrupted"));
         } catch (ExecutionException | RegistryException | CacheDirectoryCreationException e) {
-            Throwable cause =
-                    e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
-            throw new CommandException(
-                    ExitCode.FAILED,
-                    notPulled(name, unreachable.orElse(String.valueOf(cause.getMessage()))),
-                    e);
+            String reason = unreachable.orElse(String.valueOf(unwrap(e).getMessage()));
+            throw new CommandException(ExitCode.FAILED, notPulled(name, reason), e);
         } finally {
             StateFiles.deleteTree(folder);
         }
@@ -149,6 +141,15 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
 
     private static String notPulled(ImageReference name, String reason) {
         return "cannot pull the base image " + name + ": " + reason;
+    }
+
+    private Set<Platform> platforms() {
+        return Set.of(new Platform(architecture.label(), "linux"));
+    }
+
+    private Containerizer toArchive(Path file, ImageReference name) {
+        return Containerizer.to(TarImage.at(file).named(name))
+                .setAllowInsecureRegistries(isBaseOnThisMachine());
     }
 
     private boolean isBaseOnThisMachine() {
@@ -197,12 +198,10 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
             JibContainerBuilder builder = builder(image, folder);
             if (!image.healthCheck().isEmpty()) {
                 Path unchecked = folder.resolve("image.tar");
-                builder.containerize(
-                        cached(Containerizer.to(TarImage.at(unchecked).named(jibName(image))))
-                                .setAllowInsecureRegistries(isBaseOnThisMachine()));
+                builder.containerize(cached(toArchive(unchecked, jibName(image))));
                 builder =
                         HealthCheck.addedTo(unchecked, base.java(), image.healthCheck())
-                                .setPlatforms(Set.of(new Platform(architecture.label(), "linux")))
+                                .setPlatforms(platforms())
                                 .setCreationTime(clock.instant());
             }
             builder.containerize(cached(target));
@@ -210,13 +209,15 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
             Thread.currentThread().interrupt();
             throw CommandException.failed(
                     "image " + image.name() + " was not written: interrupted");
-        } catch (ExecutionException e) {
-            throw notWritten(image.name(), e.getCause() == null ? e : e.getCause());
-        } catch (RegistryException | CacheDirectoryCreationException e) {
-            throw notWritten(image.name(), e);
+        } catch (ExecutionException | RegistryException | CacheDirectoryCreationException e) {
+            throw notWritten(image.name(), unwrap(e));
         } finally {
             StateFiles.deleteTree(folder);
         }
+    }
+
+    private static Throwable unwrap(Exception e) {
+        return e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
     }
 
     private Containerizer cached(Containerizer target) {
@@ -259,7 +260,7 @@ record ContainerWriter(BaseImage base, Architecture architecture, Path cache, Cl
         image.ports().forEach(port -> builder.addExposedPort(Port.tcp(port)));
         Instant now = clock.instant();
         return builder.setFileEntriesLayers(layers)
-                .setPlatforms(Set.of(new Platform(architecture.label(), "linux")))
+                .setPlatforms(platforms())
                 .setUser(ContainerImage.USER)
                 .setEnvironment(environment(image))
                 .setEntrypoint(entrypoint(image))

@@ -1,9 +1,11 @@
 package io.timecoin.timenet.container;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
+
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.Fingerprint;
 import io.timecoin.cli.context.StateFiles;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -129,6 +131,32 @@ public record JavaRuntime(Path home, Path work) {
     /** Returns the folder of this runtime's AOT caches, which are valid for no other runtime. */
     Path caches() {
         return work.resolve(home.getFileName() + "-caches");
+    }
+
+    /** Runs a program once, so that the JVM writes its AOT cache. */
+    interface Trainer {
+        void train(Path cache) throws IOException;
+    }
+
+    /**
+     * Returns a program's AOT cache, training it unless one is kept for this fingerprint of its jars and flags.
+     *
+     * @return empty if training fails
+     */
+    Optional<Path> cache(String program, String fingerprint, Consumer<String> say, Trainer trainer)
+            throws IOException {
+        Path folder = work.resolve(home.getFileName() + "-" + program);
+        Path kept = folder.resolve(fingerprint).resolve(program + ".aot");
+        if (!Files.exists(kept)) {
+            say.accept(
+                    "training the "
+                            + program
+                            + "'s start, once for this build (about ten seconds)");
+            StateFiles.deleteTree(folder);
+            Files.createDirectories(kept.getParent());
+            trainer.train(kept);
+        }
+        return Optional.of(kept).filter(Files::exists);
     }
 
     FileEntriesLayer layer() throws IOException {

@@ -43,7 +43,8 @@ final class NodeImage {
                 PORTS,
                 Optional.of(DATA),
                 image.nativeLibraries(),
-                layers(image));
+                layers(image),
+                List.of());
     }
 
     /** Orders the layers from least to most frequently changed. */

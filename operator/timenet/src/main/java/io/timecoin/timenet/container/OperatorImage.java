@@ -1,10 +1,12 @@
 package io.timecoin.timenet.container;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
+
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +49,8 @@ final class OperatorImage {
                 PORTS,
                 Optional.empty(),
                 List.of(program.cryptoLibrary()),
-                layers(program, cache));
+                layers(program, cache),
+                List.of());
     }
 
     /** Orders the layers from least to most frequently changed. */

@@ -8,6 +8,7 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.NativeCode;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -34,17 +35,8 @@ record OperatorTraining(JavaRuntime runtime, Clock clock, Consumer<String> say) 
 
     /** Returns the AOT cache, trained once per set of jars, JVM and flags; empty if training fails. */
     Optional<Path> cacheOf(OperatorProgram program) throws IOException {
-        Path folder = runtime.work().resolve(runtime.home().getFileName() + "-operator");
-        Path kept =
-                folder.resolve(Fingerprint.of(program.jars(), program.jvmFlags()))
-                        .resolve("operator.aot");
-        if (!Files.exists(kept)) {
-            say.accept("training the operator's start, once for this build (about ten seconds)");
-            StateFiles.deleteTree(folder);
-            Files.createDirectories(kept.getParent());
-            train(program, kept);
-        }
-        return Files.exists(kept) ? Optional.of(kept) : Optional.empty();
+        String fingerprint = Fingerprint.of(program.jars(), program.jvmFlags());
+        return runtime.cache("operator", fingerprint, say, cache -> train(program, cache));
     }
 
     private void train(OperatorProgram program, Path cache) throws IOException {

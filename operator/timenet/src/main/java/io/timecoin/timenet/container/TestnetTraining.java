@@ -3,10 +3,10 @@ package io.timecoin.timenet.container;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.ChildProcess;
 import io.timecoin.cli.context.Fingerprint;
-import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,16 +32,8 @@ record TestnetTraining(JavaRuntime runtime, Consumer<String> say) {
     /** Returns the CLI's AOT cache, trained once per set of jars, JVM and flags; empty if training fails. */
     Optional<Path> cacheOf(Path checkout) throws IOException {
         List<Path> jars = TestnetImage.jars(checkout);
-        Path folder = runtime.work().resolve(runtime.home().getFileName() + "-testnet");
-        Path kept =
-                folder.resolve(Fingerprint.of(jars, TestnetImage.JVM_FLAGS)).resolve("testnet.aot");
-        if (!Files.exists(kept)) {
-            say.accept("training the testnet's start, once for this build (about ten seconds)");
-            StateFiles.deleteTree(folder);
-            Files.createDirectories(kept.getParent());
-            train(checkout, jars, kept);
-        }
-        return Optional.of(kept).filter(Files::exists);
+        String fingerprint = Fingerprint.of(jars, TestnetImage.JVM_FLAGS);
+        return runtime.cache("testnet", fingerprint, say, cache -> train(checkout, jars, cache));
     }
 
     private void train(Path checkout, List<Path> jars, Path cache) throws IOException {

@@ -1,7 +1,9 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.timecoin.cli.CommandException;
+
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,10 +69,8 @@ public record ExternalProgram(String program, String hint, Map<String, String> e
         Process process = builder.start();
         process.getOutputStream().close();
         String printed;
-        try {
-            printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } finally {
-            process.getInputStream().close();
+        try (InputStream out = process.getInputStream()) {
+            printed = new String(out.readAllBytes(), StandardCharsets.UTF_8);
         }
         int code = process.waitFor();
         if (code != 0) {
