@@ -1,6 +1,5 @@
 package io.timecoin.timenet.kubernetes;
 
-import io.fabric8.kubernetes.api.model.Secret;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.platform.GenesisFile;
@@ -28,7 +27,7 @@ final class ClusterAccess {
                 URI.create(
                         "%s://%s.%s.svc:%d"
                                 .formatted(scheme, names.rpcService(), network.namespace(), port)),
-                token(network, names).orElse(null),
+                token(network.objects()).orElse(null),
                 null,
                 "%skubectl port-forward --namespace %s service/%s %d"
                         .formatted(
@@ -40,14 +39,8 @@ final class ClusterAccess {
     }
 
     /** Takes the first entry: all are valid tokens, and the user may have renamed them. */
-    private static Optional<String> token(ClusterNetwork network, Names names) {
-        Secret secret =
-                network.client()
-                        .secrets()
-                        .inNamespace(network.namespace())
-                        .withName(names.rpcClientSecret())
-                        .get();
-        return Optional.ofNullable(secret)
+    private static Optional<String> token(NetworkObjects objects) {
+        return objects.secret(objects.names().rpcClientSecret())
                 .flatMap(found ->
                         found.getData().keySet().stream()
                                 .sorted()

@@ -1,7 +1,6 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
@@ -13,6 +12,7 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.wallet.OwnedKey;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,20 +23,14 @@ import java.util.function.Supplier;
 final class ClusterFunds implements Funds {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
-    private final KubernetesClient client;
+    private final NetworkObjects objects;
     private final TimeNetwork network;
-    private final String namespace;
     private final ForwardedNodes pods;
 
-    ClusterFunds(KubernetesClient client, TimeNetwork network) {
-        this.client = client;
+    ClusterFunds(NetworkObjects objects, TimeNetwork network) {
+        this.objects = objects;
         this.network = network;
-        this.namespace = network.getMetadata().getNamespace();
-        this.pods = new ForwardedNodes(client, namespace, name());
-    }
-
-    private String name() {
-        return network.getMetadata().getName();
+        this.pods = new ForwardedNodes(objects);
     }
 
     /** Returns the ready nodes in Pod name order; the operator also spends through the first. */
@@ -48,34 +42,32 @@ final class ClusterFunds implements Funds {
                         .toList();
         if (nodes.isEmpty()) {
             throw CommandException.notFound(
-                    "no masternode of %s is ready in namespace %s".formatted(name(), namespace));
+                    "no masternode of %s is ready in namespace %s"
+                            .formatted(objects.name(), objects.namespace()));
         }
         return nodes;
     }
 
     @Override
     public OwnedKey key() {
-        Secret secret =
-                secret(
-                        Optional.ofNullable(network.getSpec().chain().fundingSecret())
-                                .orElseGet(() -> new Names(name()).fundingSecret()));
+        String name =
+                Optional.ofNullable(network.getSpec().chain().fundingSecret())
+                        .orElse(objects.names().fundingSecret());
         String pem =
-                SecretEntries.find(secret, Names.KEY_ENTRY)
+                SecretEntries.find(secret(name), Names.KEY_ENTRY)
                         .orElseThrow(() ->
                                 CommandException.failed(
                                         "Secret %s has no entry %s"
-                                                .formatted(
-                                                        secret.getMetadata().getName(),
-                                                        Names.KEY_ENTRY)));
+                                                .formatted(name, Names.KEY_ENTRY)));
         return OwnedKey.of(MasternodeKey.parse(pem).seed());
     }
 
     private Secret secret(String secret) {
-        return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(secret).get())
+        return objects.secret(secret)
                 .orElseThrow(() ->
                         CommandException.notFound(
                                 "there is no Secret %s in namespace %s: network %s has no funding key, or its keys were deleted"
-                                        .formatted(secret, namespace, name())));
+                                        .formatted(secret, objects.namespace(), objects.name())));
     }
 
     @Override
@@ -85,13 +77,13 @@ final class ClusterFunds implements Funds {
         for (Duration waited = Duration.ZERO;
                 waited.compareTo(LOCK_TIMEOUT) < 0;
                 waited = waited.plus(RETRY)) {
-            Optional<FundingLease> lease = leases.tryAcquire(client, network, holder);
+            Optional<FundingLease> lease = leases.tryAcquire(objects.client(), network, holder);
             if (lease.isPresent()) {
                 return lease.get()::close;
             }
             Thread.sleep(RETRY);
         }
-        throw Funds.lockTimedOut(name());
+        throw Funds.lockTimedOut(objects.name());
     }
 
     @Override

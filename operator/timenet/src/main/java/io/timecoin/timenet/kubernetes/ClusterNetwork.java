@@ -2,7 +2,7 @@ package io.timecoin.timenet.kubernetes;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.Pod;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -16,7 +16,6 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.platform.JoinedChain;
 import io.timecoin.operator.platform.Masternodes;
-import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.NetworkEvents;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
@@ -28,11 +27,11 @@ import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.platform.NetworkAccess;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.RunningNodes;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The client of a network on Kubernetes, backed by its TimeNetwork resource. */
 record ClusterNetwork(
@@ -110,7 +109,9 @@ record ClusterNetwork(
 
     @Override
     public long started() {
-        return pods().stream().filter(pod -> "Running".equals(pod.getStatus().getPhase())).count();
+        return objects().pods().stream()
+                .filter(pod -> "Running".equals(pod.getStatus().getPhase()))
+                .count();
     }
 
     @Override
@@ -125,15 +126,11 @@ record ClusterNetwork(
 
     @Override
     public Table table() {
-        return new PodTable(desired(), status(), pods()).table();
+        return new PodTable(desired(), status(), objects().pods()).table();
     }
 
-    private List<Pod> pods() {
-        return client.pods()
-                .inNamespace(namespace)
-                .withLabel(Labels.NETWORK, name)
-                .list()
-                .getItems();
+    NetworkObjects objects() {
+        return new NetworkObjects(client, namespace, name);
     }
 
     @Override
@@ -222,26 +219,23 @@ record ClusterNetwork(
         if (!known.contains(masternode)) {
             throw CommandException.notFound(
                     "network %s has no masternode \"%s\"; it has %s"
-                            .formatted(
-                                    name,
-                                    masternode,
-                                    known.stream().collect(Collectors.joining(", "))));
+                            .formatted(name, masternode, String.join(", ", known)));
         }
         return new Names(name).pod(masternode);
     }
 
     @Override
     public RunningNodes nodes() {
-        return new ForwardedNodes(client, namespace, name);
+        return new ForwardedNodes(objects());
     }
 
     @Override
     public Funds funds() {
-        return new ClusterFunds(client, desired());
+        return new ClusterFunds(objects(), desired());
     }
 
     @Override
     public String shutDown(boolean data) {
-        return new NetworkDeletion(client, namespace, desired(), context.terminal()).remove(data);
+        return new NetworkDeletion(objects(), desired(), context.terminal()).remove(data);
     }
 }

@@ -1,6 +1,7 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
+
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -54,6 +55,6 @@ public record CurrentCluster(boolean installing, Optional<String> registry) impl
 
     @Override
     public String kubectl(String... arguments) {
-        return Kubeconfigs.kubectl().run(arguments);
+        return Kubeconfigs.KUBECTL.run(arguments);
     }
 }

@@ -1,8 +1,6 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
@@ -10,13 +8,13 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.timenet.platform.RunningNodes;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -25,15 +23,11 @@ import java.util.function.Predicate;
  */
 final class ForwardedNodes implements RunningNodes {
 
-    private final KubernetesClient client;
-    private final String namespace;
-    private final Names names;
+    private final NetworkObjects objects;
     private final List<LocalPortForward> forwards = new ArrayList<>();
 
-    ForwardedNodes(KubernetesClient client, String namespace, String network) {
-        this.client = client;
-        this.namespace = namespace;
-        this.names = new Names(network);
+    ForwardedNodes(NetworkObjects objects) {
+        this.objects = objects;
     }
 
     @Override
@@ -43,13 +37,7 @@ final class ForwardedNodes implements RunningNodes {
 
     /** Returns the nodes in Pod name order. A node whose key Secret is missing has no token. */
     List<NodeAccess> access(Predicate<Pod> wanted) {
-        return client
-                .pods()
-                .inNamespace(namespace)
-                .withLabel(Labels.NETWORK, names.network())
-                .list()
-                .getItems()
-                .stream()
+        return objects.pods().stream()
                 .filter(wanted)
                 .flatMap(pod ->
                         Labels.find(pod, Labels.MASTERNODE).map(name -> access(pod, name)).stream())
@@ -57,11 +45,10 @@ final class ForwardedNodes implements RunningNodes {
     }
 
     private NodeAccess access(Pod pod, String masternode) {
-        Secret keys =
-                client.secrets().inNamespace(namespace).withName(names.keySecret(masternode)).get();
+
         return new NodeAccess(
                 URI.create("http://127.0.0.1:" + forward(pod).getLocalPort()),
-                Optional.ofNullable(keys)
+                objects.secret(objects.names().keySecret(masternode))
                         .flatMap(found -> SecretEntries.find(found, Names.RPC_TOKEN_ENTRY)));
     }
 
@@ -76,8 +63,9 @@ final class ForwardedNodes implements RunningNodes {
                                         pod.getMetadata().getName() + " offers no RPC port"))
                         .getContainerPort();
         LocalPortForward forward =
-                client.pods()
-                        .inNamespace(namespace)
+                objects.client()
+                        .pods()
+                        .inNamespace(objects.namespace())
                         .withName(pod.getMetadata().getName())
                         .portForward(port, InetAddress.getLoopbackAddress(), 0);
         forwards.add(forward);

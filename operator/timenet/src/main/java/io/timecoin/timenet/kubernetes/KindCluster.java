@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -119,6 +120,6 @@ public record KindCluster(CliContext context, String name, boolean zones) implem
 
     @Override
     public String kubectl(String... arguments) {
-        return Kubeconfigs.kubectl(kubeconfig()).run(arguments);
+        return Kubeconfigs.KUBECTL.with("KUBECONFIG", kubeconfig().toString()).run(arguments);
     }
 }

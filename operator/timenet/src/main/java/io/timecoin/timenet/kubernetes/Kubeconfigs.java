@@ -3,6 +3,7 @@ package io.timecoin.timenet.kubernetes;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.timecoin.cli.CommandException;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -13,7 +14,8 @@ final class Kubeconfigs {
 
     private static final int RETRIES = 2;
 
-    private static final ExternalProgram KUBECTL =
+    /** The {@code kubectl} on the PATH, which uses the current context. */
+    static final ExternalProgram KUBECTL =
             ExternalProgram.of("kubectl", "install kubectl and put it in PATH");
 
     private Kubeconfigs() {}
@@ -57,15 +59,5 @@ final class Kubeconfigs {
                 .withRequestTimeout(TIMEOUT_MILLIS)
                 .withRequestRetryBackoffLimit(RETRIES)
                 .build();
-    }
-
-    /** Returns the {@code kubectl} on the PATH, configured with the given kubeconfig. */
-    static ExternalProgram kubectl(Path kubeconfig) {
-        return KUBECTL.with("KUBECONFIG", kubeconfig.toString());
-    }
-
-    /** Returns the {@code kubectl} on the PATH, which uses the current context. */
-    static ExternalProgram kubectl() {
-        return KUBECTL;
     }
 }

@@ -3,6 +3,7 @@ package io.timecoin.timenet.kubernetes;
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -24,10 +25,12 @@ import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The platform that runs networks in one namespace of a Kubernetes cluster. */
 public final class KubernetesPlatform implements Platform {
@@ -114,19 +117,16 @@ public final class KubernetesPlatform implements Platform {
     public NetworkClient createOrUpdate(TimeNetwork applied, String source) {
         cluster.start();
         String name = applied.getMetadata().getName();
-        TimeNetwork wanted =
-                withRegistry(
-                        resource(name)
-                                .map(known -> change(known, applied, source))
-                                .orElse(applied));
+        TimeNetwork wanted = wanted(resource(name), applied, source);
         prepare(wanted.getSpec().image());
         ensureNamespace();
         apply(wanted, applied.getSpec().image());
         return named(name);
     }
 
-    /** Prefixes the image with the {@code --registry} value, unless its name already has a slash. */
-    private TimeNetwork withRegistry(TimeNetwork network) {
+    /** Returns what to apply. The image gets the {@code --registry} prefix, unless its name already has a slash. */
+    private TimeNetwork wanted(Optional<TimeNetwork> known, TimeNetwork applied, String source) {
+        TimeNetwork network = known.map(old -> change(old, applied, source)).orElse(applied);
         String image = network.getSpec().image();
         return cluster.registry()
                 .filter(_ -> image.indexOf('/') < 0)
@@ -138,8 +138,7 @@ public final class KubernetesPlatform implements Platform {
     public ProposedChange propose(TimeNetwork applied, String source) {
         String name = applied.getMetadata().getName();
         Optional<TimeNetwork> known = resource(name);
-        TimeNetwork wanted =
-                withRegistry(known.map(old -> change(old, applied, source)).orElse(applied));
+        TimeNetwork wanted = wanted(known, applied, source);
         ChangePlan plan =
                 known.map(_ -> named(name).forecast(wanted))
                         .orElseGet(() -> {

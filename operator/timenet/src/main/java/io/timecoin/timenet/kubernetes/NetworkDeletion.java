@@ -14,6 +14,7 @@ import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
+
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,8 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Deletes a network from a cluster. {@code storage.reclaim} decides what is kept; a shared chain keeps more. */
-record NetworkDeletion(
-        KubernetesClient client, String namespace, TimeNetwork network, Terminal terminal) {
+record NetworkDeletion(NetworkObjects objects, TimeNetwork network, Terminal terminal) {
     /** A short grace period is safe, because nodes always have their essential state on disk. */
     private static final long STOP_SECONDS = 5;
 
@@ -41,25 +41,23 @@ record NetworkDeletion(
         if (!data) {
             requireAllRetained();
         }
+        KubernetesClient client = objects.client();
         client.resource(network).withPropagationPolicy(DeletionPropagation.BACKGROUND).delete();
-        await("Pods", () -> deletePods() && hasNoPods());
+        await("Pods", this::deletePods);
         if (!data) {
             return name() + " is down; its volumes and keys are kept, and timenet up resumes it";
         }
-        client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withLabel(Labels.NETWORK, name())
-                .delete();
+        objects.select(client.persistentVolumeClaims()).delete();
         Set<String> kept = SharedChain.of(network).isShared() ? keysWithCoins() : Set.of();
         secrets()
                 .filter(secret -> !kept.contains(nameOf(secret)))
                 .forEach(secret -> client.resource(secret).delete());
-        client.configMaps().inNamespace(namespace).withLabel(Labels.NETWORK, name()).delete();
+        objects.select(client.configMaps()).delete();
         await("volume claims and keys", () -> hasNoData(kept));
         if (!kept.isEmpty()) {
             terminal.printErr(
                     "keys that may own coins are kept in namespace %s, in the Secrets %s; time-cli wallet import FILE adds one to a wallet"
-                            .formatted(namespace, String.join(", ", kept)));
+                            .formatted(objects.namespace(), String.join(", ", kept)));
         }
         return name() + " is down and removed";
     }
@@ -83,13 +81,7 @@ record NetworkDeletion(
     }
 
     private Stream<Secret> secrets() {
-        return client
-                .secrets()
-                .inNamespace(namespace)
-                .withLabel(Labels.NETWORK, name())
-                .list()
-                .getItems()
-                .stream();
+        return objects.select(objects.client().secrets()).list().getItems().stream();
     }
 
     private static String nameOf(Secret secret) {
@@ -118,38 +110,24 @@ record NetworkDeletion(
                                     what,
                                     name(),
                                     LIMIT.toSeconds(),
-                                    namespace,
+                                    objects.namespace(),
                                     Labels.NETWORK,
                                     name()));
         }
     }
 
-    /** Shortens the grace period: masternodes would otherwise wait for each other to preserve the quorum. */
+    /**
+     * Shortens the grace period: masternodes would otherwise wait for each other to preserve the quorum.
+     *
+     * @return whether all Pods are gone
+     */
     private boolean deletePods() {
-        client.pods()
-                .inNamespace(namespace)
-                .withLabel(Labels.NETWORK, name())
-                .withGracePeriod(STOP_SECONDS)
-                .delete();
-        return true;
-    }
-
-    private boolean hasNoPods() {
-        return client.pods()
-                .inNamespace(namespace)
-                .withLabel(Labels.NETWORK, name())
-                .list()
-                .getItems()
-                .isEmpty();
+        objects.select(objects.client().pods()).withGracePeriod(STOP_SECONDS).delete();
+        return objects.pods().isEmpty();
     }
 
     private boolean hasNoData(Set<String> kept) {
-        return client.persistentVolumeClaims()
-                        .inNamespace(namespace)
-                        .withLabel(Labels.NETWORK, name())
-                        .list()
-                        .getItems()
-                        .isEmpty()
+        return objects.select(objects.client().persistentVolumeClaims()).list().getItems().isEmpty()
                 && secrets().map(NetworkDeletion::nameOf).allMatch(kept::contains);
     }
 }
