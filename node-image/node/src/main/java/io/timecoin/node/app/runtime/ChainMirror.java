@@ -120,13 +120,16 @@ public record ChainMirror(NodeSetup setup) {
         }
     }
 
-    /** Readiness is also true before peers report a height. Requires a majority, so one liar cannot stall it. */
+    /** Requires a majority of the peers, so that one faulty peer cannot stall the mirror. */
     private static boolean hasCaughtUp(NodeStatus status) {
         long reached =
                 status.peers().stream()
                         .filter(peer ->
                                 peer.height() > 0 && peer.height() <= status.chain().height())
                         .count();
-        return status.readiness().ready() && 2 * reached > status.peers().size();
+        // A mirror is ready only once most peers have answered, so target 0 means a chain at
+        // genesis.
+        boolean isAtGenesis = status.sync().target() == 0;
+        return status.readiness().ready() && (isAtGenesis || 2 * reached > status.peers().size());
     }
 }
