@@ -22,10 +22,12 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.masternode.Motion;
 import io.timecoin.node.shutdown.ShutdownReason;
-import java.time.InstantSource;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+
+import java.time.InstantSource;
 
 /**
  * Turns the core's reports into log lines, with height, round, peer and hash as fields. Log collectors match the
@@ -63,12 +65,12 @@ public final class NodeLog {
                     LogLine.at(Level.WARN, CHAIN)
                             .with("height", recovered.id().height())
                             .with("recovery", recovered.id().toString())
-                            .log("the chain continues by a recovery record");
+                            .log("the chain has resumed from a recovery record");
             case NodeReport.RuleSetActivated rules ->
                     LogLine.at(Level.INFO, CHAIN)
                             .with("height", rules.height())
                             .with("rules", rules.number())
-                            .log("the chain follows new rules");
+                            .log("protocol upgrade activated");
             case NodeReport.MotionCarried carried -> write(carried);
             case RoundStarted round ->
                     LogLine.at(Level.INFO, CONSENSUS)
@@ -96,13 +98,11 @@ public final class NodeLog {
                             .with("height", differ.height())
                             .with("reason", differ.reason())
                             .log(
-                                    "the outputs here are not those that the masternodes certified:"
-                                            + " rebuilding it from the blocks, and signing nothing"
-                                            + " meanwhile");
+                                    "the UTXO set differs from the certified one: rebuilding it from the blocks, with signing suspended");
             case Halted halted ->
                     LogLine.at(Level.ERROR, CONSENSUS)
                             .with("reason", halted.reason())
-                            .log("halted: this node signs nothing more");
+                            .log("halted: this node has stopped signing");
             case ShutdownDelayed(int lacking) ->
                     LogLine.at(Level.INFO, CONSENSUS)
                             .with("lacking", lacking)
@@ -171,7 +171,7 @@ public final class NodeLog {
         LogLine.at(Level.WARN, CONSENSUS)
                 .with("signer", evidence.signer().toHex())
                 .with("signed", what)
-                .log("a masternode signed twice: its key may be in use in two places");
+                .log("a masternode double-signed: its key may be in use in two places");
     }
 
     private void write(MessageRefused refused) {

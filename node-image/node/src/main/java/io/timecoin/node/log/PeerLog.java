@@ -11,13 +11,15 @@ import io.timecoin.node.peers.api.PeerReport.HandshakeFailed;
 import io.timecoin.node.peers.api.PeerReport.LineRefused;
 import io.timecoin.node.peers.api.PeerReport.PeerLost;
 import io.timecoin.node.peers.api.PeerReport.PongMissed;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
 import java.time.InstantSource;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** Logs peer events. Those that any remote host can trigger are rate-limited per kind by {@link LogRateLimiter}. */
 final class PeerLog {
@@ -51,7 +53,7 @@ final class PeerLog {
                             .with(duplicate.peer())
                             .with("kept", duplicate.kept().toString())
                             .with("ended", duplicate.ended().toString())
-                            .log("second connection of this peer closed");
+                            .log("duplicate connection closed");
             case PeerLost lost ->
                     LogLine.at(Level.WARN, LOG)
                             .with(lost.peer())
@@ -62,7 +64,7 @@ final class PeerLog {
                     LogLine.at(Level.WARN, LOG)
                             .with(missed.peer())
                             .with("missed", missed.missed())
-                            .log("no answer to ping");
+                            .log("ping timed out");
             case LineRefused refused -> write(refused);
             case AddressBanned banned ->
                     limited(

@@ -2,10 +2,12 @@ package io.timecoin.node.net;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.DecoderException;
+
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.Objects;
+
 import javax.net.ssl.SSLException;
 
 /** Converts socket exceptions to short messages. */
@@ -14,7 +16,7 @@ final class NetworkErrors {
 
     static String describe(Throwable cause) {
         return switch (cause) {
-            case ConnectTimeoutException _ -> "no answer in time";
+            case ConnectTimeoutException _ -> "connection timed out";
             case UnknownHostException _ -> "the host name is unknown";
             case NoRouteToHostException _ -> "no route to the host";
             case ConnectException _ -> "connection refused";

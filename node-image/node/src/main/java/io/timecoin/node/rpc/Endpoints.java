@@ -126,7 +126,8 @@ record Endpoints(NodeQuery node, PrometheusMeterRegistry registry) {
                         .put(
                                 "message",
                                 done.changed()
-                                        ? "formats and chain rules may move on to " + done.version()
-                                        : done.version() + " was final already: nothing to do"));
+                                        ? "storage formats and the rule set may now advance to "
+                                                + done.version()
+                                        : done.version() + " is already final: nothing to do"));
     }
 }

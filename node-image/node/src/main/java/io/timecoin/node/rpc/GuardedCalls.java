@@ -1,6 +1,7 @@
 package io.timecoin.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.http.Payload;
 import io.timecoin.node.rpc.jsonrpc.CallException;
@@ -9,6 +10,7 @@ import io.timecoin.node.rpc.jsonrpc.JsonRpc.Invoker;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
+
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
@@ -97,8 +99,7 @@ final class GuardedCalls {
                 .orElseThrow(() ->
                         new CallException(
                                 ErrorCode.BUSY,
-                                "the result does not fit into the memory for requests and answers now:"
-                                        + " try again, or ask for less at once"))
+                                "the result exceeds the available RPC memory: try again, or request less data"))
                 .embedded();
     }
 }

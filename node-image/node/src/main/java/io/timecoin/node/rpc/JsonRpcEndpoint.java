@@ -15,6 +15,7 @@ import io.timecoin.node.rpc.jsonrpc.JsonRpc.Invoker;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.methods.Methods;
 import io.timecoin.node.rpc.methods.NodeQuery;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -52,7 +53,7 @@ final class JsonRpcEndpoint {
                 request.header(HttpHeaderNames.CONTENT_ENCODING)
                         .filter(given -> !given.equalsIgnoreCase("identity"));
         if (encoding.isPresent()) {
-            return Response.error(415, "send the body as it is, not in " + encoding.get())
+            return Response.error(415, "unsupported Content-Encoding: " + encoding.get())
                     .with("Accept-Encoding", "identity");
         }
         Invoker invoker = calls.invoker(access.isAdministrator(request), request.memory());

@@ -6,10 +6,12 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerReport;
-import java.time.Duration;
-import java.time.Instant;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.time.Instant;
 
 class NodeLogTest {
     private static final Instant NOW = Instant.parse("2026-11-20T10:00:00Z");
@@ -73,7 +75,7 @@ class NodeLogTest {
         assertThat(consensus.lines())
                 .containsExactly(
                         "INFO  consensus round started height=5 round=1 leader=gold-1",
-                        "ERROR consensus halted: this node signs nothing more"
+                        "ERROR consensus halted: this node has stopped signing"
                                 + " reason=\"two certificates for height 5\"");
     }
 

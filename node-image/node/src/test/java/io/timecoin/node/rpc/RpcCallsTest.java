@@ -68,7 +68,7 @@ class RpcCallsTest extends ServedNode {
 
         assertThat(answer.statusCode()).isEqualTo(415);
         assertThat(answer.headers().firstValue("Accept-Encoding")).contains("identity");
-        assertThat(error(answer)).contains("not in gzip");
+        assertThat(error(answer)).contains("Content-Encoding: gzip");
     }
 
     @ParameterizedTest
@@ -140,7 +140,7 @@ class RpcCallsTest extends ServedNode {
                         BodyHandlers.ofString());
 
         assertThat(answer.statusCode()).isEqualTo(401);
-        assertThat(error(answer)).contains("rpc.cookie in its data folder");
+        assertThat(error(answer)).contains("rpc.cookie in its data directory");
     }
 
     @Test

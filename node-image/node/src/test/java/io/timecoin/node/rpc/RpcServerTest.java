@@ -165,7 +165,7 @@ class RpcServerTest extends ServedNode {
         HttpResponse<String> answer = get("/stats?x=1");
 
         assertThat(answer.statusCode()).isEqualTo(404);
-        assertThat(error(answer)).isEqualTo("nothing at /stats");
+        assertThat(error(answer)).isEqualTo("not found: /stats");
         assertThat(json(answer).path("available").toString())
                 .contains("GET /status", "GET /metrics", "POST /rpc");
     }
@@ -176,7 +176,7 @@ class RpcServerTest extends ServedNode {
 
         assertThat(answer.statusCode()).isEqualTo(405);
         assertThat(answer.headers().firstValue("Allow")).contains("POST, OPTIONS");
-        assertThat(error(answer)).isEqualTo("GET does not work on /finalize");
+        assertThat(error(answer)).isEqualTo("GET is not allowed on /finalize");
     }
 
     @Test

@@ -29,7 +29,7 @@ final class UtxoScanProgress implements DoubleConsumer {
             reportedAt = now;
             Duration left = Duration.ofNanos(Math.round((now - begunAt) * (1 - done) / done));
             lines.accept(
-                    "%d %% of the coins, about %d s left"
+                    "%d %% of the UTXO set, about %d s left"
                             .formatted((int) (done * 100), Math.max(1, left.toSeconds())));
         }
     }

@@ -25,6 +25,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.store.query.LedgerIndex;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +172,7 @@ record NodeQueries(
         return recoveryRequests
                 .submit(request, inbox::add, callTimeout(setup.genesis()))
                 .orElseThrow(() ->
-                        new NodeUnavailableException("the node is busy or stopping; ask again"));
+                        new NodeUnavailableException("the node is busy or stopping; try again"));
     }
 
     @Override
@@ -192,7 +193,7 @@ record NodeQueries(
         try {
             return loop.query(question, callTimeout(setup.genesis()));
         } catch (TimeoutException e) {
-            throw new NodeUnavailableException("the node is busy or stopping; ask again");
+            throw new NodeUnavailableException("the node is busy or stopping; try again");
         }
     }
 }

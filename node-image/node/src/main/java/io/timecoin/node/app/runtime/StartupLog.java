@@ -52,10 +52,7 @@ public final class StartupLog {
                                 .addKeyValue("configured", NodeConfig.nameOf(network))
                                 .addKeyValue("genesis", NodeConfig.nameOf(setup.genesis().type()))
                                 .log(
-                                        "the configured network is not the one of the"
-                                                + " genesis: no peer will complete a"
-                                                + " handshake; set network to the genesis'"
-                                                + " own"));
+                                        "the configured network differs from the genesis, so all handshakes will fail; set network to match the genesis"));
         config.keepBlocks()
                 .ifPresent(kept ->
                         LOG.atWarn()

@@ -7,6 +7,7 @@ import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.rpc.methods.NodeQuery;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
+
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +29,7 @@ final class Submissions {
     private static final SubmissionOutcome BUSY =
             new SubmissionOutcome.Refused(
                     SubmissionOutcome.Reason.BUSY,
-                    "masternodes have not approved the payments before it yet; try again");
+                    "earlier payments are still waiting for approval; try again");
 
     private final AtomicLong tickets = new AtomicLong();
     private final Map<Long, Submission> admitted = new ConcurrentHashMap<>();

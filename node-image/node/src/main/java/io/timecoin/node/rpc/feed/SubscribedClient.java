@@ -3,11 +3,13 @@ package io.timecoin.node.rpc.feed;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
+
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,7 +76,7 @@ public final class SubscribedClient {
             if (Subject.of(subject).filter(topic.subjects()::contains).isEmpty()) {
                 throw new CallException(
                         ErrorCode.INVALID_PARAMETER,
-                        "no notice of %s can concern \"%s\": its subjects are %s"
+                        "the topic %s cannot be filtered by \"%s\": its subjects are %s"
                                 .formatted(
                                         name,
                                         subject,
@@ -86,13 +88,15 @@ public final class SubscribedClient {
         if (closed || subscriptions.size() >= MAX_SUBSCRIPTIONS) {
             throw new CallException(
                     ErrorCode.LIMIT_EXCEEDED,
-                    "a client has at most " + MAX_SUBSCRIPTIONS + " subscriptions: end one first");
+                    "a client has at most "
+                            + MAX_SUBSCRIPTIONS
+                            + " subscriptions: unsubscribe from one first");
         }
         MemoryBudget.Lease memory = budget.lease();
         if (!memory.tryGrow((long) SUBJECT_BYTES * subjects.size())) {
             throw new CallException(
                     ErrorCode.BUSY,
-                    "the memory for clients is in use: try again, or name fewer subjects");
+                    "the RPC memory limit is reached: try again, or use fewer subjects");
         }
         String id = Long.toString(++made);
         Subscription subscription = new Subscription(id, topic, subjects, memory, wake);

@@ -2,6 +2,7 @@ package io.timecoin.node.rpc.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.timecoin.node.rpc.http.Route.Audience;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,10 +59,9 @@ public record AccessControl(
             return Optional.of(
                     Response.error(
                             403,
-                            "requests of web pages are not served here, unless rpc.origins names"
-                                    + " the page's origin: "
+                            "cross-origin request refused; rpc.origins does not list the origin: "
                                     + request.header(HttpHeaderNames.ORIGIN)
-                                            .orElse("it has none")));
+                                            .orElse("none was sent")));
         }
         if (isAdministrator(request)) {
             return Optional.empty();
@@ -150,7 +150,7 @@ public record AccessControl(
     private static Response unauthorized(boolean fromPage) {
         return Response.error(
                         401,
-                        "present the node's RPC cookie (rpc.cookie in its data folder) or its RPC"
+                        "present the node's RPC cookie (rpc.cookie in its data directory) or its RPC"
                                 + " token: \"Authorization: Bearer <secret>\", or as the password"
                                 + " of any user")
                 .with("WWW-Authenticate", fromPage ? "Bearer" : "Basic realm=\"jsonrpc\", Bearer");

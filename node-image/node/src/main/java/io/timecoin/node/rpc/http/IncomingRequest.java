@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.timecoin.node.crypto.Bytes;
+
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -76,11 +77,11 @@ final class IncomingRequest {
     private Optional<Response> reserve(long bytes) {
         if (bytes > maxBodyBytes) {
             return fault(
-                    413, "the body is longer than " + maxBodyBytes + " bytes: send less at once");
+                    413, "the body is longer than " + maxBodyBytes + " bytes: split the request");
         }
         if (bytes > reserved) {
             if (!withoutBody.memory().tryGrow(MemoryBudget.REQUEST_COPIES * (bytes - reserved))) {
-                return Optional.of(Response.busy("the memory for requests and answers is in use"));
+                return Optional.of(Response.busy("the RPC memory limit is reached"));
             }
             reserved = bytes;
         }
@@ -95,21 +96,21 @@ final class IncomingRequest {
     /** Validates the request line and the headers; returns an error response if they are invalid. */
     static Optional<Response> fault(HttpRequest head) {
         if (head.protocolVersion().majorVersion() != 1) {
-            return fault(505, "speak HTTP/1.1, not " + head.protocolVersion());
+            return fault(505, "use HTTP/1.1, not " + head.protocolVersion());
         }
         int hosts = head.headers().getAll(HttpHeaderNames.HOST).size();
         if (hosts > 1 || (hosts < 1 && head.protocolVersion().equals(HttpVersion.HTTP_1_1))) {
-            return fault(400, "a request of HTTP/1.1 has one header Host, not " + hosts);
+            return fault(400, "an HTTP/1.1 request must have one Host header, not " + hosts);
         }
         String expected = head.headers().get(HttpHeaderNames.EXPECT, "");
         if (!expected.isEmpty() && !HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)) {
-            return fault(417, "\"Expect: " + expected + "\" is not known: leave it out");
+            return fault(417, "\"Expect: " + expected + "\" is not supported: omit it");
         }
         try {
             var _ = RequestTarget.parse(head.uri());
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            return fault(400, head.uri() + " is no path: " + e.getMessage());
+            return fault(400, head.uri() + " is not a valid path: " + e.getMessage());
         }
     }
 

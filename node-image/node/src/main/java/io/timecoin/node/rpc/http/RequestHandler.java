@@ -20,6 +20,9 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslHandler;
+
+import org.jspecify.annotations.Nullable;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -27,7 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Handles one HTTP connection's requests in sequence, dispatching each to a virtual thread. */
 final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
@@ -161,7 +163,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         } else if (connections.tryBeginRequest(context.channel(), router.audience(request))) {
             answer(context, request);
         } else {
-            send(context, encode(Response.busy("too many requests are in work")));
+            send(context, encode(Response.busy("too many requests are in progress")));
         }
     }
 
@@ -270,7 +272,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             case TooLongHttpLineException _ -> Response.error(414, "the request line is too long");
             case TooLongHttpHeaderException _ ->
                     Response.error(431, "the headers are too long or too many");
-            default -> Response.error(400, "this is not HTTP/1.1: " + cause.getMessage());
+            default -> Response.error(400, "malformed HTTP request: " + cause.getMessage());
         };
     }
 

@@ -1,11 +1,12 @@
 package io.timecoin.node.rpc.http;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Routes requests, authorizes them, and converts failures to error responses. */
 public final class Router {
@@ -96,7 +97,7 @@ public final class Router {
             return route.endpoint().answer(request);
         } catch (RuntimeException e) {
             LOG.error("internal error while handling {}", route, e);
-            return Response.error(500, "a defect of this node: its log says more");
+            return Response.error(500, "internal error: see the node's log");
         }
     }
 
@@ -107,7 +108,8 @@ public final class Router {
             return otherMethod(request, onPath);
         }
         if (sockets.stream().anyMatch(socket -> socket.path().equals(request.path()))) {
-            return SocketUpgrade.required(request.path() + " is a WebSocket: ask for an upgrade");
+            return SocketUpgrade.required(
+                    request.path() + " is a WebSocket: send an upgrade request");
         }
         return request.path().equals(WHOLE_SERVER) && request.method().equals(OPTIONS)
                 ? options(request, routes)
@@ -117,7 +119,7 @@ public final class Router {
     private Response notFound(Request request) {
         return Response.error(
                 404,
-                "nothing at " + request.path(),
+                "not found: " + request.path(),
                 Stream.concat(
                                 routes.stream().map(Route::toString),
                                 sockets.stream().map(SocketRoute::toString))
@@ -129,7 +131,7 @@ public final class Router {
                 ? options(request, onPath)
                 : Response.error(
                                 405,
-                                request.method() + " does not work on " + request.path(),
+                                request.method() + " is not allowed on " + request.path(),
                                 onPath.stream().map(Route::toString).toList())
                         .with("Allow", methods(onPath));
     }

@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
 import io.netty.handler.flush.FlushConsolidationHandler;
+
 import java.util.Optional;
 
 /** Upgrades an HTTP connection to a WebSocket (RFC 6455). */
@@ -46,12 +47,12 @@ final class SocketUpgrade {
         String version = head.headers().get(HttpHeaderNames.SEC_WEBSOCKET_VERSION, "none");
         if (!version.equals(VERSION)) {
             return Optional.of(
-                    required("WebSockets of version " + VERSION + " work here, not " + version));
+                    required("the WebSocket version must be " + VERSION + ", not " + version));
         }
         if (!head.method().equals(HttpMethod.GET)
                 || !head.headers().contains(HttpHeaderNames.SEC_WEBSOCKET_KEY)) {
             return Optional.of(
-                    Response.error(400, "a WebSocket begins with GET and a Sec-WebSocket-Key"));
+                    Response.error(400, "a WebSocket handshake needs GET and a Sec-WebSocket-Key"));
         }
         return Optional.empty();
     }

@@ -63,7 +63,7 @@ public final class JsonRpc {
                             version,
                             idOf(request),
                             ErrorCode.LIMIT_EXCEEDED,
-                            "too many calls of this client in a short time: wait and try again"));
+                            "too many calls from this client: wait and try again"));
         }
         return request.isArray()
                 ? batch(version, request, invoker)
@@ -181,16 +181,16 @@ public final class JsonRpc {
     /** Returns why a value is not a valid request object (§4). */
     private static Optional<String> fault(JsonNode request) {
         if (!request.isObject()) {
-            return Optional.of("a request is a JSON object");
+            return Optional.of("a request must be a JSON object");
         }
         if (JsonRpcVersion.of(request).isEmpty()) {
-            return Optional.of("\"jsonrpc\" must be \"2.0\", \"1.0\" or left out");
+            return Optional.of("\"jsonrpc\" must be \"2.0\", \"1.0\" or omitted");
         }
         if (!request.path("method").isTextual()) {
             return Optional.of("\"method\" must be the name of a method");
         }
         if (request.has("id") && !isId(request.path("id"))) {
-            return Optional.of("\"id\" must be a text, a number or null");
+            return Optional.of("\"id\" must be a string, a number or null");
         }
         return Optional.empty();
     }

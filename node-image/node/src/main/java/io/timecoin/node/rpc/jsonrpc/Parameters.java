@@ -78,7 +78,8 @@ public final class Parameters {
         JsonNode value = required(name);
         if (!value.isTextual()) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER, name + " must be a text, not a " + typeOf(value));
+                    ErrorCode.INVALID_PARAMETER,
+                    name + " must be a string, not a " + typeOf(value));
         }
         return value.textValue();
     }
@@ -166,12 +167,13 @@ public final class Parameters {
             return List.of();
         }
         if (!value.isArray() || !value.valueStream().allMatch(JsonNode::isTextual)) {
-            throw new CallException(ErrorCode.INVALID_PARAMETER, name + " must be a list of texts");
+            throw new CallException(
+                    ErrorCode.INVALID_PARAMETER, name + " must be an array of strings");
         }
         if (value.size() > atMost) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
-                    name + " holds at most " + atMost + " texts, not " + value.size());
+                    name + " holds at most " + atMost + " strings, not " + value.size());
         }
         return value.valueStream().map(JsonNode::textValue).toList();
     }

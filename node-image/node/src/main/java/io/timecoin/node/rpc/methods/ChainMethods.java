@@ -160,7 +160,7 @@ record ChainMethods(NodeQuery node) {
         throw new CallException(
                 ErrorCode.NOT_FOUND,
                 height < lowest
-                        ? "Block not available (pruned data): this node has those from %d on, not %d"
+                        ? "Block not available (pruned data): this node has blocks from %d on, not %d"
                                 .formatted(lowest, height)
                         : "Block not found: " + height);
     }

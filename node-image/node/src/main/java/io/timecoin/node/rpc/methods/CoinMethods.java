@@ -168,7 +168,7 @@ record CoinMethods(NodeQuery node) {
         } catch (IllegalArgumentException e) {
             throw new CallException(
                     ErrorCode.INVALID_PARAMETER,
-                    "\"" + text + "\" is no output: " + e.getMessage());
+                    "\"" + text + "\" is not a valid outpoint: " + e.getMessage());
         }
     }
 
@@ -230,7 +230,7 @@ record CoinMethods(NodeQuery node) {
         } catch (IllegalArgumentException e) {
             throw new CallException(
                     ErrorCode.INVALID_PARAMETER,
-                    "\"" + text + "\" is no address: " + e.getMessage());
+                    "\"" + text + "\" is not a valid address: " + e.getMessage());
         }
         throw new CallException(
                 ErrorCode.INVALID_PARAMETER, text + " is an address of another network");

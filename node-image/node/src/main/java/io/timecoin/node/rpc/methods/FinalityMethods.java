@@ -30,8 +30,7 @@ record FinalityMethods(NodeQuery node) {
                         .orElseThrow(() ->
                                 new CallException(
                                         ErrorCode.NOT_FOUND,
-                                        "this node has no finality certificate of the"
-                                                + " transaction"));
+                                        "this node has no finality certificate for the transaction"));
         ObjectNode json =
                 Json.object()
                         .put("txid", certificate.txid().toHex())

@@ -60,10 +60,10 @@ record MempoolMethods(NodeQuery node) {
             return Bincode.decodeTransaction(Bytes.fromHex(hex));
         } catch (BincodeException e) {
             throw new CallException(
-                    ErrorCode.INVALID_PARAMETER, name + " is no transaction: " + e.getMessage());
+                    ErrorCode.INVALID_PARAMETER,
+                    name + " is not a valid transaction: " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            throw new CallException(
-                    ErrorCode.INVALID_PARAMETER, name + " is not pairs of hex digits");
+            throw new CallException(ErrorCode.INVALID_PARAMETER, name + " is not valid hex");
         }
     }
 

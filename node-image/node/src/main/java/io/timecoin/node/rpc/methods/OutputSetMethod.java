@@ -1,12 +1,14 @@
 package io.timecoin.node.rpc.methods;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.store.query.UtxoSetSummary;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +62,7 @@ final class OutputSetMethod {
             throw busy();
         } catch (ExecutionException e) {
             reading = Optional.empty();
-            throw new IllegalStateException("the outputs cannot be read", e.getCause());
+            throw new IllegalStateException("the UTXO set cannot be read", e.getCause());
         } finally {
             asking.unlock();
         }
@@ -73,8 +75,7 @@ final class OutputSetMethod {
     }
 
     private static CallException busy() {
-        return new CallException(
-                ErrorCode.BUSY, "the outputs are being read, which takes a while: ask again");
+        return new CallException(ErrorCode.BUSY, "the UTXO set scan is still running: try again");
     }
 
     /** The reference node also reports the output count as {@code transactions}. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.certificate.recovery.RecoverySignature;
 import io.timecoin.node.certificate.recovery.SignedStatement;
@@ -18,6 +19,7 @@ import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
+
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +113,8 @@ final class RecoveryMethods {
         if (offset > unread.length()) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
-                    "no statement reaches offset %d; begin with offset 0".formatted(offset));
+                    "offset %d is past the end of the statement; start at offset 0"
+                            .formatted(offset));
         }
         Bytes part = unread.slice(offset, Math.min(unread.length(), offset + PART_BYTES));
         if (part.length() < PART_BYTES) {
@@ -182,7 +185,7 @@ final class RecoveryMethods {
         } catch (IllegalArgumentException e) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
-                    "give record, or send all of it with stagerecovery first: " + e.getMessage());
+                    "pass record, or send all of it with stagerecovery first: " + e.getMessage());
         }
     }
 

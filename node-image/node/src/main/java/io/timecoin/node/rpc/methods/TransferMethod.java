@@ -98,7 +98,7 @@ record TransferMethod(NodeQuery node) {
         if (lowest > 1 && after.map(TransactionLocation::height).orElse(0L) < lowest) {
             throw new CallException(
                     ErrorCode.NOT_FOUND,
-                    "this node has pruned the blocks below %d: ask one that keeps all blocks, or start after %d:0"
+                    "this node has pruned the blocks below %d: use an unpruned node, or start after %d:0"
                             .formatted(lowest, lowest));
         }
     }

@@ -2,11 +2,12 @@ package io.timecoin.node.app.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Test;
 
 class UtxoScanProgressTest {
     @Test
@@ -22,6 +23,7 @@ class UtxoScanProgressTest {
 
         assertThat(lines)
                 .containsExactly(
-                        "25 % of the coins, about 9 s left", "50 % of the coins, about 6 s left");
+                        "25 % of the UTXO set, about 9 s left",
+                        "50 % of the UTXO set, about 6 s left");
     }
 }

@@ -123,7 +123,7 @@ class SubscribedClientTest {
                         subscribe("\"%s\",[\"%s\"]".formatted(topic, subject))
                                 .at("/error/message")
                                 .textValue())
-                .startsWith("no notice of " + topic + " can concern");
+                .startsWith("the topic " + topic + " cannot be filtered by");
     }
 
     private JsonNode subscribe(String params) throws Exception {

@@ -2,6 +2,12 @@ package io.timecoin.node.rpc.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,11 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What RFC 9110 and 9112 promise to clients. */
 class HttpSemanticsTest {
@@ -84,11 +85,11 @@ class HttpSemanticsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "GET /%zz HTTP/1.1, Host: x, 400, is no path",
-        "GET /status HTTP/1.1, Accept: */*, 400, one header Host",
-        "GET /status HTTP/2.0, Host: x, 505, speak HTTP/1.1",
-        "GET /status HTTP/1.1, Host: x|Expect: a miracle, 417, leave it out",
-        "POST /status HTTP/1.1, Host: x, 405, POST does not work on /status",
+        "GET /%zz HTTP/1.1, Host: x, 400, is not a valid path",
+        "GET /status HTTP/1.1, Accept: */*, 400, one Host header",
+        "GET /status HTTP/2.0, Host: x, 505, use HTTP/1.1",
+        "GET /status HTTP/1.1, Host: x|Expect: a miracle, 417, omit it",
+        "POST /status HTTP/1.1, Host: x, 405, POST is not allowed on /status",
         "GET /ws HTTP/1.1, Host: x, 426, is a WebSocket",
     })
     void refusalSaysWhatWasWrong(String line, String header, int status, String reason)

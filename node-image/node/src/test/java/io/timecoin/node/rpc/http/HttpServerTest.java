@@ -3,6 +3,10 @@ package io.timecoin.node.rpc.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.rpc.http.Route.Endpoint;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,8 +18,6 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 /** What clients get that speak HTTP oddly, slowly or not at all. */
 class HttpServerTest {
@@ -181,7 +183,7 @@ class HttpServerTest {
 
             assertThat(client.answer())
                     .startsWith("HTTP/1.1 400")
-                    .contains("{\"error\":\"this is not HTTP/1.1");
+                    .contains("{\"error\":\"malformed HTTP request");
             assertThat(client.closedByServer()).isTrue();
         }
     }
@@ -221,7 +223,7 @@ class HttpServerTest {
         try (RawClient client = new RawClient(server)) {
             client.send("GET /defect HTTP/1.1\r\nHost: x\r\n\r\n");
 
-            assertThat(client.answer()).startsWith("HTTP/1.1 500").contains("its log says more");
+            assertThat(client.answer()).startsWith("HTTP/1.1 500").contains("see the node's log");
         }
     }
 
@@ -269,7 +271,7 @@ class HttpServerTest {
             assertThat(working.await(30, TimeUnit.SECONDS)).isTrue();
 
             late.send("GET /work HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(late.answer()).startsWith("HTTP/1.1 503").contains("in work: try again");
+            assertThat(late.answer()).startsWith("HTTP/1.1 503").contains("in progress: try again");
             late.send("GET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(late.answer()).endsWith("hello");
 

@@ -82,7 +82,7 @@ class JsonRpcTest {
         assertThat(call("twice", "[1.5]")).contains("-32602", "not a number");
         assertThat(call("twice", "[1,2]")).contains("-32602", "twice takes [height]");
         assertThat(call("twice", "{\"hight\":1}")).contains("-32602", "no parameter hight");
-        assertThat(call("echo", "[7]")).contains("-32602", "word must be a text");
+        assertThat(call("echo", "[7]")).contains("-32602", "word must be a string");
     }
 
     @Test
@@ -185,7 +185,7 @@ class JsonRpcTest {
                 .isEqualTo(
                         "[{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":1},"
                                 + "{\"jsonrpc\":\"2.0\",\"id\":null,\"error\":{\"code\":-32600,"
-                                + "\"message\":\"a request is a JSON object\","
+                                + "\"message\":\"a request must be a JSON object\","
                                 + "\"data\":{\"reason\":\"INVALID_REQUEST\"}}},"
                                 + "{\"jsonrpc\":\"2.0\",\"id\":\"b\",\"result\":8}]");
         assertThat(calls).hasValue(2);

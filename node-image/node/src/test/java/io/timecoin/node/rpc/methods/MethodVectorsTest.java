@@ -159,7 +159,7 @@ class MethodVectorsTest {
         assertThat(result("listunspent", "[1,9,[\"TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b\"]]"))
                 .isEmpty();
         assertThat(call("listunspent", "[1,9,[\"x\"]]").at("/error/message").textValue())
-                .contains("\"x\" is no address");
+                .contains("\"x\" is not a valid address");
     }
 
     @Test
