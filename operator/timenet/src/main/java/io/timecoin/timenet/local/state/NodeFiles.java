@@ -66,11 +66,6 @@ public final class NodeFiles {
         }
     }
 
-    /** Writes the list of peers: the network's own masternodes, then those of the spec. */
-    static void writePeers(NetworkFolder network, String peers) {
-        writeIfChanged(network.peers(), peers);
-    }
-
     /** Writes the list of endorsed masternodes where nodes look for it. */
     public static void writeEndorsed(NetworkFolder network, String endorsed) {
         writeIfChanged(network.peers().resolveSibling(EndorsementList.FILE), endorsed);
@@ -85,7 +80,7 @@ public final class NodeFiles {
     }
 
     /** Nodes reload a list whenever it is written. */
-    private static void writeIfChanged(Path file, String text) {
+    static void writeIfChanged(Path file, String text) {
         if (StateFiles.readText(file).filter(text::equals).isEmpty()) {
             StateFiles.writeText(file, text);
         }

@@ -81,7 +81,8 @@ public record NodeProvisioner(NetworkFolder network, PortBlock ports) {
 
     private void writePeers(TimeNetwork desired, List<NodeFolder> nodes) {
         List<PeerList.Entry> entries = nodes.stream().flatMap(node -> peer(node).stream()).toList();
-        NodeFiles.writePeers(network, PeerList.render(entries, desired.getSpec().peers()));
+        NodeFiles.writeIfChanged(
+                network.peers(), PeerList.render(entries, desired.getSpec().peers()));
     }
 
     private Optional<PeerList.Entry> peer(NodeFolder node) {
