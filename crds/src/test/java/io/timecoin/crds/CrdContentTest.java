@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the shipped CRD says, read as text. */
+/** Checks the text of the shipped CRD. */
 class CrdContentTest {
 
     private JsonNode version = new YAMLMapper().createObjectNode();

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The committed CRD is the one that the records stand for. */
+/** The committed CRD matches the one generated from the records. */
 class CrdFileTest {
 
     private static final Path COMMITTED = Path.of("timenetworks.time-coin.io.yaml");

@@ -20,7 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Generates the CRD from the records, with what the generator has no annotation for. */
+/** Generates the CRD from the records, and adds the settings that the generator has no annotation for. */
 final class CrdGeneration {
 
     /** The order in which {@code kubectl get} shows the columns; the generator sorts them by path. */
@@ -74,7 +74,8 @@ final class CrdGeneration {
             describe(root, "spec", "What the network should be.");
             describe(root, "status", "What was seen of the network.");
             root.setRequired(List.of("spec"));
-            // Without it, kstatus takes a network that no operator has seen yet for current.
+            // Without this default, kstatus reports a network as Current before any operator has
+            // reconciled it.
             requireNonNull(root.getProperties().get("status"))
                     .setDefault(
                             JsonNodeFactory.instance.objectNode().put("observedGeneration", -1));
@@ -95,13 +96,13 @@ final class CrdGeneration {
             KubernetesFields.describe(requireNonNull(root.getProperties().get("status")));
         }
 
-        /** Who applies one element owns that one, and leaves those of others alone. */
+        /** With server-side apply, a manager then owns only the elements that it applies. */
         private static void mergeByName(JSONSchemaProps list) {
             list.setXKubernetesListType("map");
             list.setXKubernetesListMapKeys(List.of("name"));
         }
 
-        /** Each version of Kubernetes knows more fields: the API server judges them when it is asked for the Pods. */
+        /** Leaves the schema open, because each Kubernetes version adds fields. The API server validates them when the Pods are created. */
         private static void leaveToTheCluster(JSONSchemaProps part) {
             part.setProperties(
                     Map.of(

@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Every released field of a TimeNetwork is there and means the same; new ones may stand beside. */
+/** Every released TimeNetwork field still exists with the same meaning. New fields may be added. */
 class ReleasedFieldsTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/fields.txt");
 

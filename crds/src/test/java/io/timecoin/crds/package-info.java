@@ -1,4 +1,4 @@
-/** Tests of the resource's definition. */
+/** Tests of the CRD. */
 @NullMarked
 package io.timecoin.crds;
 

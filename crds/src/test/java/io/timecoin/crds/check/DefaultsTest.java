@@ -8,7 +8,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import org.junit.jupiter.api.Test;
 
-/** Defaults of the schema, which an API server applies, and those of the records are the same. */
+/** The schema's defaults, which the API server applies, equal the defaults of the records. */
 class DefaultsTest {
 
     private static final JsonNode DEFINITION = CrdSchema.schema();

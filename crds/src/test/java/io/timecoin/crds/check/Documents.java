@@ -11,7 +11,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** A valid document and its variations. */
+/** A valid manifest and variations of it. */
 final class Documents {
 
     private static final YAMLMapper MAPPER = new YAMLMapper();
@@ -34,7 +34,7 @@ final class Documents {
         return (ObjectNode) yaml(VALID);
     }
 
-    /** The valid document with the field at a pointer, such as {@code /spec/image}, set to a value in YAML. */
+    /** Returns the valid manifest with the field at a JSON pointer, such as {@code /spec/image}, set to a YAML value. */
     static ObjectNode with(String pointer, String value) {
         return set(valid(), pointer, value);
     }
@@ -65,7 +65,7 @@ final class Documents {
         return ((CheckResult.Accepted) result).network();
     }
 
-    /** The problems, each in a line. */
+    /** Returns one line per problem. */
     static List<String> problems(CheckResult result) {
         return switch (result) {
             case CheckResult.Accepted _ -> List.of();

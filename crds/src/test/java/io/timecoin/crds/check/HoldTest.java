@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A hold needs canaries. */
+/** Holding a rollout requires canaries. */
 class HoldTest {
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A network that joins a chain leaves to the genesis what that decides. */
+/** A network that joins a chain must not set the fields that the genesis determines. */
 class JoinTest {
 
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is accepted, what is refused, and what people read then. */
+/** Which manifests are accepted, and the error messages for the others. */
 class TimeNetworkCheckerTest {
 
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What may change of a network that exists. */
+/** Which fields of an existing network may change. */
 class UpdateTest {
 
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();

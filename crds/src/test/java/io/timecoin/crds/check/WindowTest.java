@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When masternodes may be replaced. */
+/** Validation of the time windows in which masternodes may be replaced. */
 class WindowTest {
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Texts that hold no single document. */
+/** Input that is not exactly one YAML document. */
 class YamlReaderTest {
 
     private static final TimeNetworkChecker CHECKER = new TimeNetworkChecker();

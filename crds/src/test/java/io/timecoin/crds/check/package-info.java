@@ -1,4 +1,4 @@
-/** Tests of the checker, rule by rule. */
+/** Tests of each validation rule. */
 @NullMarked
 package io.timecoin.crds.check;
 

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The resource as text and back. */
+/** Serialization and parsing of the resource. */
 class TimeNetworkCodecTest {
 
     private static final String WRITTEN =

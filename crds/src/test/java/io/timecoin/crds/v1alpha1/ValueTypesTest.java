@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Time spans, percentages, bounds of waves, images. */
+/** Durations, percentages, wave limits and image references. */
 class ValueTypesTest {
 
     @ParameterizedTest

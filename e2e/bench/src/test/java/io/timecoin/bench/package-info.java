@@ -1,4 +1,4 @@
-/** Tests: what a benchmark reads and prints. */
+/** Tests of benchmark input and output. */
 @NullMarked
 package io.timecoin.bench;
 

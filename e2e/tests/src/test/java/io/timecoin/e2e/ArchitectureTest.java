@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Holds the layers that docs/architecture.md describes, over the main classes of all modules. */
+/** Enforces the layers of docs/architecture.md on the main classes of all modules. */
 class ArchitectureTest {
     private static final String CRDS = "crds";
     private static final String PROTOCOL = "node-image/protocol";
@@ -117,7 +117,7 @@ class ArchitectureTest {
         assertThat(forbidden).isEmpty();
     }
 
-    /** The exceptions are packages whose names are released. */
+    /** The exceptions are packages whose names are part of a released API. */
     @Test
     void packagesAreFreeOfCycles() {
         slices().matching("io.timecoin.(**)")

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** Other programs of this machine. */
+/** Runs external programs. */
 public final class Command {
     private Command() {}
 
@@ -19,22 +19,22 @@ public final class Command {
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
-    /** What a program says; the test fails if it does not end well. */
+    /** Returns the program's output. Fails the test unless the exit code is 0. */
     public static String run(String... command) {
         return run(new ProcessBuilder(command));
     }
 
-    /** What a program says; the test fails if it does not end well. */
+    /** Returns the program's output. Fails the test unless the exit code is 0. */
     public static String run(List<String> command) {
         return run(new ProcessBuilder(command));
     }
 
-    /** What a program says; the test fails if it does not end well. */
+    /** Returns the program's output. Fails the test unless the exit code is 0. */
     public static String run(ProcessBuilder command) {
         return new RunningCommand(command).finish().succeeded().output();
     }
 
-    /** Does all of it at the same time, and to its end though a part fails. */
+    /** Runs the tasks concurrently and waits for all of them, even if one fails. */
     static void atOnce(List<Runnable> parts) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             parts.stream()

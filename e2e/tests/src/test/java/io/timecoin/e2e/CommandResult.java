@@ -2,7 +2,7 @@ package io.timecoin.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** How a command ended. The output includes its standard error. */
+/** The result of a command. The output includes standard error. */
 public record CommandResult(int exitCode, String output) {
     /** Fails the test unless the exit code is 0. */
     public CommandResult succeeded() {

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The console of a real network in a real browser. What it shows is held against the status. With {@code -Ddocs.update=true}
- * the pictures of the manual are taken anew.
+ * Opens the console of a real network in a real browser, and compares the page with the status. {@code -Ddocs.update=true} retakes the
+ * manual's screenshots.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -34,7 +34,7 @@ abstract class ConsoleScenarios {
     private final NetworkFolder network;
     @AutoClose private final TestBrowser browser = TestBrowser.open();
 
-    /** With the console's key. */
+    /** The console's URL, including its key. */
     private final String keyedAddress;
 
     ConsoleScenarios(Timenet timenet) {
@@ -178,7 +178,7 @@ abstract class ConsoleScenarios {
         page.locator("header nav a", new Page.LocatorOptions().setHasText(link)).click();
     }
 
-    /** The status goes on while the page is read, so both are read until they are the same. */
+    /** The status changes while the page is read, so this polls both until they match. */
     private static void assertShows(Page page, String place, Supplier<?> value) {
         Eventually.await(
                 place + " as the status has it",

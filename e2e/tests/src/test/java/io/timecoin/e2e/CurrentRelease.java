@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The output of {@code timenet release} for this checkout, built once for all tests. Its images are based on a real Java
- * runtime, and were pulled from the registry as archives.
+ * The output of {@code timenet release} for this checkout, built once for all tests. Its images are based on a real Java runtime, and were
+ * pulled from the registry as archives.
  *
- * @param registry the prefix of its image names; that registry is gone
- * @param nodeIndex the index of the node's image, as pushed
- * @param nodeConfig the configuration of the node's image, as pushed
+ * @param registry the prefix of its image names; that registry is no longer running
+ * @param nodeIndex the index of the node image, as pushed
+ * @param nodeConfig the configuration of the node image, as pushed
  */
 public record CurrentRelease(String registry, JsonNode nodeIndex, JsonNode nodeConfig) {
     public static final String VERSION = "1.2.0";

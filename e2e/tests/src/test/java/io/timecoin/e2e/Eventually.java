@@ -6,20 +6,20 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for conditions with a limit that a busy machine does not reach. */
+/** Polls for conditions, with a timeout that is long enough for a busy machine. */
 public final class Eventually {
     private static final Duration LIMIT = Duration.ofMinutes(8);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
 
-    /** Looks start programs and ask API servers: they must leave the processor to what is waited for. */
+    /** Polls start programs and query API servers, so they must leave CPU time for the system under test. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-    /** A look that starts a JVM is paid for with as long a pause, up to this. */
+    /** Each pause is extended by the duration of the poll, which may start a JVM, up to this limit. */
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(3);
 
     private Eventually() {}
 
-    /** Waits until it holds; {@code what} says what did not come. */
+    /** Waits until the condition holds. {@code what} names it in the failure message. */
     public static void await(String what, BooleanSupplier condition) {
         long end = System.nanoTime() + LIMIT.toNanos();
         long pause = FIRST_PAUSE.toNanos();

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What befell networks in the field, once with processes, sockets and disks of this machine; the simulation has each of it
- * in many ways. One network of four goes through all of it.
+ * Faults seen in production, each reproduced once with real processes, sockets and disks; the simulator covers their variations. All tests
+ * share one network of four masternodes.
  */
 abstract class FaultScenarios {
     private static final List<String> NAMES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
 
-    /** Room for a chain of some hundred blocks, and little more. */
+    /** Just enough for a chain of a few hundred blocks. */
     private static final String DISK_SIZE = "48m";
 
     private final Timenet timenet;
@@ -164,7 +164,8 @@ abstract class FaultScenarios {
             awaitCaughtUp(nodes.getFirst());
             Path filler = data.resolve("filler");
             NodeProcess.exitCode("dd", "if=/dev/zero", "of=" + filler, "bs=1M");
-            // What its log has reserved would last for minutes; a new process needs space at once.
+            // The running node's preallocated log would last for minutes, but a new process needs
+            // space immediately.
             gold.kill();
             Eventually.await(
                     "the line that says so",
@@ -214,7 +215,7 @@ abstract class FaultScenarios {
                                 && node.status().filter(NodeStatus::synced).isPresent());
     }
 
-    /** The height that a masternode has signed last, as another one has seen it. */
+    /** The last height that a masternode signed, as seen by the first node. */
     private long lastSigned(String name) {
         return nodes.getFirst().status().stream()
                 .flatMap(status -> status.consensus().members().stream())

@@ -15,12 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A host of a test, with a systemd, users and a network of its own. It has the files of this machine; what is changed there
- * goes with it.
- */
+/** A container with its own systemd, users and network. It sees this machine's files through an overlay that is discarded on exit. */
 final class Host implements AutoCloseable {
-    /** Where it finds the folder that it was given. */
+    /** The mount point of the shared directory. */
     static final String GIVEN = "/given/";
 
     private static final String POLICY = "/usr/sbin/policy-rc.d";
@@ -29,20 +26,20 @@ final class Host implements AutoCloseable {
     private final Process machine;
 
     /**
-     * Starts it, and waits until programs can be installed.
+     * Starts the host and waits until packages can be installed.
      *
-     * @param network namespace of the network that it is in
-     * @param given a folder of this machine that it may read
+     * @param network the network namespace to run in
+     * @param given a directory of this machine to mount read-only
      */
     Host(String name, String network, Path given) {
         this.name = name;
         this.machine = start(name, network, given);
         Eventually.await("systemd of " + name, this::isUp);
-        // Container images forbid packages to start services; a real host does not.
+        // Container images forbid packages from starting services; a real host does not.
         run("rm", "-f", POLICY);
     }
 
-    /** What this machine lacks to have such hosts. */
+    /** The prerequisites that this machine lacks. */
     static List<String> missing() {
         Stream<String> programs =
                 Stream.of("systemd-nspawn", "unshare", "nsenter", "ip", "apt-get", "ar", "curl")
@@ -56,7 +53,7 @@ final class Host implements AutoCloseable {
             Path root = Files.createDirectories(given.resolveSibling(name));
             Process started =
                     new ProcessBuilder(
-                                    // The mount is seen by this process alone.
+                                    // Keeps the bind mount private to this process.
                                     "unshare",
                                     "--mount",
                                     "sh",
@@ -74,7 +71,7 @@ final class Host implements AutoCloseable {
                                     "--console=pipe",
                                     "--boot",
                                     "--",
-                                    // Nothing that this machine itself serves.
+                                    // Starts none of this machine's own services.
                                     "--unit=sysinit.target")
                             .redirectErrorStream(true)
                             .redirectOutput(given.resolveSibling(name + ".log").toFile())
@@ -96,7 +93,7 @@ final class Host implements AutoCloseable {
                 && answers("systemctl", "is-active", "--quiet", "sysinit.target");
     }
 
-    /** Other children come and go before it. */
+    /** Short-lived child processes run before systemd does. */
     private Optional<ProcessHandle> systemd() {
         return machine.children()
                 .filter(child -> child.info().command().orElse("").endsWith("/systemd"))
@@ -107,19 +104,19 @@ final class Host implements AutoCloseable {
         return new RunningCommand(inside(command)).finish().exitCode() == 0;
     }
 
-    /** What a program on it says; the test fails if it does not end well. */
+    /** Runs a program on the host and returns its output. Fails the test unless the exit code is 0. */
     String run(String... command) {
         return Command.run(inside(command));
     }
 
-    /** Installs a package, also in place of a newer one. */
+    /** Installs a package, allowing downgrades. */
     void install(String packaged) {
-        // Else every installation indexes all manual pages of this machine anew.
+        // Otherwise every installation reindexes all of this machine's man pages.
         run("rm", "-f", "/var/lib/man-db/auto-update");
         run("apt-get", "install", "--yes", "--allow-downgrades", packaged);
     }
 
-    /** Installs a package while the host's policy forbids packages to restart services. */
+    /** Installs a package under a policy that forbids service restarts. */
     void installWithoutRestarts(String packaged) {
         run("sh", "-c", "printf '#!/bin/sh\\nexit 101\\n' > $0 && chmod +x $0", POLICY);
         install(packaged);
@@ -143,41 +140,40 @@ final class Host implements AutoCloseable {
         return new ProcessBuilder(all);
     }
 
-    /** What its node says of itself; nothing while it does not answer. */
+    /** The node's status, or empty if it does not respond. */
     Optional<NodeStatus> status() {
         return answers("curl", "-fso", "/run/status", "http://127.0.0.1:24101/status")
                 ? Optional.of(StatusCodec.parse(run("cat", "/run/status")))
                 : Optional.empty();
     }
 
-    /** Height of its node's chain, -1 while it does not answer. */
+    /** The node's chain height, or -1 if it does not respond. */
     long height() {
         return status().map(status -> status.chain().height()).orElse(-1L);
     }
 
-    /** Whether its node can be relied on. */
     boolean isReady() {
         return status().filter(status -> status.readiness().ready()).isPresent();
     }
 
-    /** Whether the newest block of its node is that of the newest slot. */
+    /** Whether the node's head block is from the latest slot. */
     boolean isInTime(Duration interval) {
         return status().flatMap(status -> status.chain().headTime())
                 .filter(slot -> slot.plus(interval.multipliedBy(2)).isAfter(Instant.now()))
                 .isPresent();
     }
 
-    /** How often its service was started. */
+    /** How many times the service has started. */
     long starts() {
         return log().lines().filter(line -> line.startsWith("Started ")).count();
     }
 
-    /** Of its service, over all starts. */
+    /** The service's journal, across all restarts. */
     String log() {
         return run("journalctl", "--unit=time-node", "--output=cat", "--quiet");
     }
 
-    /** Takes its power away: a masternode that is told to stop would wait until its chain can spare it. */
+    /** Kills the host, because a graceful shutdown would wait until the other masternodes can keep a quorum. */
     @Override
     public void close() {
         machine.children().forEach(ProcessHandle::destroyForcibly);

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Four hosts, joined by a switch of their own, whose masternodes were installed from a package. */
+/** Four hosts on a private switch, with masternodes installed from a package. */
 final class HostNetwork implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -43,8 +43,8 @@ final class HostNetwork implements AutoCloseable {
     /**
      * Installs a package on four new hosts and starts their nodes.
      *
-     * @param given a folder that all hosts may read
-     * @param packaged the package in it, as hosts see it
+     * @param given a directory that all hosts can read
+     * @param packaged the path of the package in that directory, as the hosts see it
      */
     void start(Path given, String packaged) throws IOException {
         TimeNetwork document = TimeNetworkCodec.parse(SPEC);
@@ -66,7 +66,7 @@ final class HostNetwork implements AutoCloseable {
         everywhere(this::begin);
     }
 
-    /** Does as the manual says. */
+    /** Sets up the node as the manual describes. */
     private void begin(Host host) {
         String key = Host.GIVEN + host.name() + ".pem";
         host.run("install", "--owner=time", "--mode=600", key, "/etc/time/key.pem");
@@ -87,7 +87,7 @@ final class HostNetwork implements AutoCloseable {
         host.run("systemctl", "enable", "--now", "time-node");
     }
 
-    /** Does something on all hosts at once. */
+    /** Runs the task on all hosts concurrently. */
     private void everywhere(Consumer<Host> work) {
         Command.atOnce(hosts.stream().<Runnable>map(host -> () -> work.accept(host)).toList());
     }
@@ -96,14 +96,14 @@ final class HostNetwork implements AutoCloseable {
         return List.copyOf(hosts);
     }
 
-    /** Waits until the chain has caught up with its schedule: its slots began before the hosts were ready. */
+    /** Waits until the chain has caught up with its slots, which began before the hosts were ready. */
     void awaitSchedule() {
         Eventually.await(
                 "four masternodes that make blocks in time",
                 () -> hosts.stream().allMatch(host -> host.isReady() && host.isInTime(INTERVAL)));
     }
 
-    /** Waits until a host's node, started anew, has caught up: with the key and the chain that it had before. */
+    /** Waits until a host's restarted node has caught up, and asserts that it kept its key and chain. */
     void awaitBack(Host host, NodeStatus before) {
         Eventually.await(
                 host.name() + " is back",
@@ -119,7 +119,7 @@ final class HostNetwork implements AutoCloseable {
         assertThat(after.chain().height()).isGreaterThanOrEqualTo(before.chain().height());
     }
 
-    /** Waits for one more block everywhere. */
+    /** Waits for the next block on every host. */
     void awaitBlock() {
         long next = hosts.getFirst().height() + 1;
         Eventually.await(
@@ -127,7 +127,6 @@ final class HostNetwork implements AutoCloseable {
                 () -> hosts.stream().allMatch(host -> host.height() >= next));
     }
 
-    /** How many slots of the chain went by without a block. */
     long missedSlots() {
         return hosts.getFirst().status().orElseThrow().chain().missedSlots();
     }

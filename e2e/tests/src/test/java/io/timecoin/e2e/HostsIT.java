@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Debian package of the release on hosts with systemd. */
+/** Tests the release's Debian package on hosts with systemd. */
 @Order(2)
 class HostsIT {
     private static final String RELEASED = Host.GIVEN + "time-node.deb";
     private static final String NEXT = Host.GIVEN + "next.deb";
 
-    /** Whether a block comes within its slot is a matter of time, so only a machine with nothing else to do can tell. */
+    /** Missed slots depend on timing, so they are checked only on an idle machine. */
     private static final boolean IS_IDLE = Boolean.getBoolean("machine.idle");
 
-    /** The life of a package: a chain of four hosts is upgraded under way, and one of them goes back and leaves. */
+    /** The package life cycle: four hosts are upgraded while the chain runs, then one is downgraded and leaves. */
     @Test
     void hostsAreUpgradedOneAfterTheOtherWhileBlocksCome(@TempDir Path own) throws IOException {
         Path packages = packages(own);
@@ -54,7 +54,7 @@ class HostsIT {
         }
     }
 
-    /** Once, or as often as the system property owners.rounds says. */
+    /** The system property owners.rounds sets the number of rounds, 1 by default. */
     @Test
     void threeOwnersUpgradeAtOneMomentAndKeepTheQuorum(@TempDir Path own) throws IOException {
         try (ThreeOwners owners = new ThreeOwners(own, packages(own))) {
@@ -73,7 +73,7 @@ class HostsIT {
         }
     }
 
-    /** A folder for hosts, with the package and the same as a later version. */
+    /** Creates a directory for the hosts with the package and a copy that has a later version number. */
     private static Path packages(Path parent) throws IOException {
         assumeThat(Host.missing())
                 .as("what hosts of a test need, and this machine lacks")

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The images that {@code timenet image build} makes: for this machine, as archives and in a registry. */
+/** The output of {@code timenet image build}: local images, archives, and images in a registry. */
 @Order(1)
 class ImageBuildIT {
-    /** What a node's archive may take, compressed. */
+    /** Size limit of the compressed node archive. */
     private static final long NODE_BYTES = 80L << 20;
 
     private static final String USER = "65532:65532";

@@ -15,7 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A stand-in for a public Java base image, made of this machine's Java runtime and C libraries. It has nothing of the product. */
+/** A substitute for a public Java base image, built from this machine's Java runtime and C libraries. It contains no product files. */
 final class JavaBaseImage {
     private static final String JAVA_HOME = "/opt/java/openjdk";
     private static final FilePermissions EXECUTABLE = FilePermissions.fromOctalString("755");

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** A switch with wires to network namespaces, none of which leads anywhere else. */
+/** An isolated virtual switch that connects network namespaces. */
 final class Lan implements AutoCloseable {
-    /** Sets it apart from those of other tests on this machine. */
+    /** Unique, to avoid collisions with other tests on this machine. */
     private final String name = "time-%.8s".formatted(UUID.randomUUID());
 
     private final List<Port> ports = new ArrayList<>();
 
-    /** A network namespace with one wire to the switch. */
+    /** A network namespace with one link to the switch. */
     record Port(String namespace, String address) {}
 
     Lan() {
@@ -21,7 +21,7 @@ final class Lan implements AutoCloseable {
         ip("-n", name, "link", "set", "lan", "up");
     }
 
-    /** One more. */
+    /** Creates a network namespace and connects it to the switch. */
     Port plug() {
         String wire = "host" + ports.size();
         String own = name + "-" + wire;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Starts the programs of this build as {@code ./timenet} does, which would build the project first. */
+/** Starts this build's programs as {@code ./timenet} does, but without building the project first. */
 final class Launcher {
     static final Path HOME = Path.of(System.getProperty("timenet.home", ".")).toAbsolutePath();
 

@@ -9,7 +9,7 @@ public final class Load {
 
     private Load() {}
 
-    /** The arguments of {@code timenet} for a load of so many payments a second. */
+    /** The {@code timenet} arguments for a load of {@code rate} payments per second. */
     public static String[] arguments(int rate) {
         return new String[] {"load", "--until-eof", "--rate=" + rate, "--seconds=" + MAX_SECONDS};
     }

@@ -38,14 +38,14 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * As much of a registry of images (OCI distribution specification 1.1) as pushing and pulling takes: in memory, by HTTPS
- * with a certificate that nobody vouches for.
+ * A minimal in-memory registry (OCI distribution specification 1.1) for pushing and pulling images. It serves HTTPS with a self-signed
+ * certificate.
  */
 final class LoopbackRegistry implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "of-a-test";
 
-    /** What was stored under a path: blobs and manifests by their digest, manifests by their tag as well. */
+    /** A stored blob or manifest. Both are stored by digest, and manifests also by tag. */
     private static final class Content {
         private final String type;
         private final byte[] bytes;
@@ -67,7 +67,7 @@ final class LoopbackRegistry implements AutoCloseable {
         AmazonCorrettoCryptoProvider.install();
     }
 
-    /** Starts it with a certificate of its own, in a folder. */
+    /** Starts the registry with a new certificate, which it stores in the directory. */
     LoopbackRegistry(Path folder) throws IOException, GeneralSecurityException {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls(ownCertificate(folder))));
@@ -104,12 +104,12 @@ final class LoopbackRegistry implements AutoCloseable {
         return context;
     }
 
-    /** What names of images in it begin with. */
+    /** The prefix of image names in this registry. */
     String address() {
         return "localhost:" + server.getAddress().getPort();
     }
 
-    /** Pushes an image that says it has a Java, for others to stand on, and gives its name. */
+    /** Pushes an empty base image that claims to contain Java, and returns its name. */
     String pushJava() throws Exception {
         return pushBase(Jib.fromScratch());
     }
@@ -135,7 +135,7 @@ final class LoopbackRegistry implements AutoCloseable {
                                 .setAllowInsecureRegistries(true));
     }
 
-    /** As {@link #pushJava}, behind an OCI index that also lists an attestation, as BuildKit writes it. */
+    /** Like {@link #pushJava}, but behind an OCI index that also lists an attestation, as BuildKit writes it. */
     String pushJavaIndex() throws Exception {
         pushJava();
         Content image = Objects.requireNonNull(contents.get("/v2/java/manifests/25"));
@@ -161,7 +161,7 @@ final class LoopbackRegistry implements AutoCloseable {
         return address() + "/java:index";
     }
 
-    /** Demands credentials from now on, and writes them into a folder as {@code docker login} does. */
+    /** Requires credentials from now on, and writes them to a directory as {@code docker login} does. */
     void requireLogin(Path dockerConfig) throws IOException {
         api.setAuthenticator(
                 new BasicAuthenticator("registry") {
@@ -222,7 +222,7 @@ final class LoopbackRegistry implements AutoCloseable {
         }
     }
 
-    /** Blobs of another repository are not mounted, which a registry may refuse: they are uploaded. */
+    /** Starts an upload. Cross-repository mounts are optional for a registry, so such blobs are uploaded too. */
     private static void begin(HttpExchange exchange, String path) throws IOException {
         exchange.getResponseHeaders().set("Location", path + UUID.randomUUID());
         exchange.sendResponseHeaders(202, -1);
@@ -234,7 +234,7 @@ final class LoopbackRegistry implements AutoCloseable {
         exchange.sendResponseHeaders(202, -1);
     }
 
-    /** The end of an upload, or a manifest. */
+    /** Completes an upload, or stores a manifest. */
     private void put(HttpExchange exchange, String path, byte[] body) throws IOException {
         byte[] uploaded = uploads.remove(path);
         byte[] bytes = uploaded == null ? body : uploaded;

@@ -15,30 +15,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A masternode as its RPC port shows it. */
+/** A client for a masternode's RPC port. */
 public record Node(String address) {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** What the node says of itself; nothing while it does not answer. */
+    /** The node's status, or empty if it does not respond. */
     public Optional<NodeStatus> status() {
         return get("/status")
                 .filter(json -> json.has("nodeId"))
                 .map(json -> StatusCodec.parse(json.toString()));
     }
 
-    /** Height of its chain, -1 while it does not answer. */
+    /** The chain height, or -1 if the node does not respond. */
     public long height() {
         return status().map(status -> status.chain().height()).orElse(-1L);
     }
 
-    /** The version that it reports, empty while it does not answer. */
+    /** The reported version, or an empty string if the node does not respond. */
     public String version() {
         return status().map(NodeStatus::version).orElse("");
     }
 
-    /** The hash that the node holds at a height of its recent blocks. */
+    /** The hash of the node's block at this height, if it is among the recent blocks. */
     public Optional<String> hash(long height) {
         return status().stream()
                 .flatMap(status -> status.chain().recent().stream())
@@ -47,7 +47,7 @@ public record Node(String address) {
                 .findFirst();
     }
 
-    /** Whether all have the same block at the highest height that all of them have. */
+    /** Whether all nodes have the same block at their highest common height. */
     static boolean agree(List<Node> nodes) {
         long common = nodes.stream().mapToLong(Node::height).min().orElse(0);
         List<String> hashes = nodes.stream().flatMap(node -> node.hash(common).stream()).toList();

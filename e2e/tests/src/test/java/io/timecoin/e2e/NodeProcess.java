@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The process of a masternode on this machine, and what may befall it. */
+/** Injects faults into the process of a local masternode. */
 record NodeProcess(NodeFolder folder) {
-    /** The process that runs now. */
     Optional<ProcessHandle> running() {
         return folder.process()
                 .map(ProcessRecord::pid)
@@ -24,12 +23,12 @@ record NodeProcess(NodeFolder folder) {
                 .filter(ProcessHandle::isAlive);
     }
 
-    /** Ends it by SIGKILL; whoever supervises it starts another. */
+    /** Sends SIGKILL. The supervisor then restarts the node. */
     void kill() {
         running().ifPresent(ProcessHandle::destroyForcibly);
     }
 
-    /** It does nothing from now on, and its connections stay open: nobody can tell that from a broken network. */
+    /** Sends SIGSTOP. The connections stay open, so to its peers this looks like a network failure. */
     void freeze() {
         signal("STOP");
     }
@@ -43,7 +42,7 @@ record NodeProcess(NodeFolder folder) {
         run("kill", "-" + name, pid);
     }
 
-    /** Ends a stopped node for certain and removes all that it has stored; its key stays. */
+    /** Ensures that a stopped node has exited, and deletes its data. The key is kept. */
     void loseDisk() {
         kill();
         Eventually.await("the end of " + folder.name(), () -> running().isEmpty());
@@ -56,13 +55,13 @@ record NodeProcess(NodeFolder folder) {
         }
     }
 
-    /** Starts a second process with the same key and configuration, but for data and ports of its own. */
+    /** Starts a second process with the same key and configuration, but its own data directory and ports. */
     Process startTwin(Path data) {
         try {
             Path proc = Path.of("/proc", Long.toString(running().orElseThrow().pid()));
             List<String> command =
                     new ArrayList<>(words(Files.readString(proc.resolve("cmdline"))));
-            // What the supervisor finds its process by.
+            // The supervisor identifies its process by this property.
             command.removeIf(word -> word.startsWith("-Dtimenet.node="));
             command.addAll(
                     List.of(
@@ -92,7 +91,7 @@ record NodeProcess(NodeFolder folder) {
         return Stream.of(image.split("\0")).filter(word -> !word.isEmpty()).toList();
     }
 
-    /** Runs a command of the system to its end. */
+    /** Runs a system command and asserts that it succeeds. */
     static void run(String... command) {
         assertThat(exitCode(command)).as("exit code of %s", List.of(command)).isZero();
     }

@@ -21,7 +21,7 @@ public record PreviousRelease(Path folder) {
     public static final String VERSION = "1.1.0";
     public static final String NODE_IMAGE = "time-node:" + VERSION;
 
-    /** As its programs report it. */
+    /** The commit as the release's programs report it. */
     public static final String COMMIT = "0f7cba31";
 
     /** The files of its checkout that its archive ships, besides Java and native libraries. */
@@ -90,7 +90,7 @@ public record PreviousRelease(Path folder) {
         Command.run(build);
     }
 
-    /** Its own {@code ./timenet}. */
+    /** A command line for the release's own {@code ./timenet}. */
     ProcessBuilder timenet(String... arguments) {
         ProcessBuilder timenet = new ProcessBuilder(checkout().resolve("timenet").toString());
         timenet.command().addAll(List.of(arguments));
@@ -100,7 +100,7 @@ public record PreviousRelease(Path folder) {
         return timenet;
     }
 
-    /** Its sources, built. */
+    /** The release's built source tree. */
     public Path checkout() {
         return folder.resolve("checkout");
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code timenet release} makes, used where neither a JDK nor the checkout is to be found. */
+/** Runs the output of {@code timenet release} without access to a JDK or the checkout. */
 @Order(1)
 class ReleaseIT {
     @TempDir static Path folder;
@@ -92,7 +92,7 @@ class ReleaseIT {
         }
     }
 
-    /** Only the name of the system is that of a Mac, and the libraries are those that its build fetches for Linux. */
+    /** Only the OS name is faked. The native libraries are the Linux ones that a macOS build would fetch. */
     @Test
     void onMacOsAnImageForKindStandsOnALinuxJava(@TempDir Path home) throws Exception {
         Path install = folder.resolve("unpacked/time-1.2.0");
@@ -121,7 +121,7 @@ class ReleaseIT {
                 .doesNotContain("AOTCache");
     }
 
-    /** As upgrade.md describes it. */
+    /** Follows upgrade.md. */
     @Test
     void aNetworkOfAnEarlierArchiveIsUpgradedAndOutlivesIt(@TempDir Path home) throws IOException {
         Path current = folder.resolve("unpacked/time-1.2.0");
@@ -155,7 +155,8 @@ class ReleaseIT {
                     .doesNotContain("same build");
             assertThat(Processes.runningFrom(earlier)).isEmpty();
 
-            // No library can be unpacked there, as with noexec.
+            // Native libraries cannot be unpacked into this temporary directory, as with a noexec
+            // mount.
             ProcessBuilder wallet = bare(current, home, "time-cli", "wallet", "create");
             wallet.environment().put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + manifest);
             wallet.environment().put("TIME_WALLET_PASSPHRASE", "of a test");
@@ -167,7 +168,7 @@ class ReleaseIT {
         }
     }
 
-    /** The programs of the previous release with this archive's Java runtime: its own archive would take minutes more to build. */
+    /** Combines the previous release's programs with this archive's Java runtime. Building its own archive would take minutes longer. */
     private static Path earlierArchive(Path current, Path home) throws IOException {
         Path previous = PreviousRelease.require().checkout();
         Path earlier = home.resolve("time-" + PreviousRelease.VERSION);

@@ -27,7 +27,7 @@ class ReleasedNetworkIT {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
-    /** What a release stored: a block's height and hash, and the wallet's balance in TIME and its number of coins. */
+    /** The state that a release stored: a block's height and hash, and the wallet's balance in TIME and number of coins. */
     record Stored(
             String commit,
             String version,
@@ -120,7 +120,7 @@ class ReleasedNetworkIT {
         assertThat(sent.path("fee").decimalValue()).isPositive();
     }
 
-    /** What a command of {@code time-cli} answers to programs. */
+    /** Runs a {@code time-cli} command and returns its JSON output. */
     private JsonNode json(String... command) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.add("--output=json");

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** An upgrade of the default network that leaves it as it was. {@link TourIT} has a bad image. */
+/** Upgrades the default network and leaves it in its original state. {@link TourIT} covers a bad image. */
 abstract class RolloutScenarios {
     private static final int MASTERNODES = 4;
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** A network on this machine that grows and shrinks while it lives. */
+/** Scales a running local network up and down. */
 abstract class ScalingScenarios {
     private final Timenet timenet;
 
@@ -47,7 +47,7 @@ abstract class ScalingScenarios {
         rotateTheKeyOfGold();
     }
 
-    /** As docs/security.md says. */
+    /** Follows docs/security.md. */
     private void rotateTheKeyOfGold() {
         Path rotated =
                 manifest(
@@ -73,7 +73,7 @@ abstract class ScalingScenarios {
         assertThat(up.terminate().output()).doesNotContain("MasternodeJoined");
     }
 
-    /** The file of the network with so many masternodes in its pools bronze and free. */
+    /** Writes a manifest with this many replicas in each of the pools bronze and free. */
     private Path replicas(int replicas) {
         return manifest(
                 "replicas-" + replicas,

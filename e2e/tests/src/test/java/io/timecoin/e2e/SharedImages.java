@@ -13,16 +13,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Images of this build that all tests of a run use: it takes long to train the start of a node, so it is done once. */
+/** This build's images, shared by all tests of a run because a node's AOT training run is slow. */
 public final class SharedImages {
     private SharedImages() {}
 
-    /** This machine with folders of its own: images of this build, and nothing of the user's clusters. */
+    /** A context with its own directories, which contain this build's images and none of the user's clusters. */
     public static CliContext machine() {
         return CliContext.ofProcess().in(Path.of("target", "timenet").toAbsolutePath());
     }
 
-    /** Where images of this build are kept, and what many of them share. */
+    /** The directory for this build's images and the files that they share. */
     static Path folder() {
         try {
             return Files.createDirectories(machine().directories().images());
@@ -44,7 +44,7 @@ public final class SharedImages {
         }
     }
 
-    /** The folder of {@code time-node:1.2.0} and {@code 1.2.1} for processes of this machine. */
+    /** The directory with the local images {@code time-node:1.2.0} and {@code 1.2.1}. */
     static Path ofNodes() {
         return OfNodes.FOLDER;
     }
@@ -66,7 +66,7 @@ public final class SharedImages {
         return new ImageArchives(machine()).build(ImageReference.parse(image), settings);
     }
 
-    /** Gives a test that builds images of its own the Java runtime and the trained caches, which take most of a build's time. */
+    /** Copies the Java runtime and the AOT caches, which take most of the build time, for a test that builds its own images. */
     static void copyCachesTo(Timenet timenet) throws IOException {
         productArchives();
         timenet.copyImages(ofNodes(), ".caches");

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A browser of this machine, without a window. For one thread at a time. */
+/** A headless browser. Not thread-safe. */
 final class TestBrowser implements AutoCloseable {
     private static final List<String> PROGRAMS =
             List.of("chromium", "chromium-browser", "google-chrome");
@@ -33,7 +33,7 @@ final class TestBrowser implements AutoCloseable {
         this.browser = browser;
     }
 
-    /** Opens it; the test is skipped where there is none. */
+    /** Starts the browser, or skips the test if none is installed. */
     static TestBrowser open() {
         Optional<Path> program = program();
         assumeTrue(program.isPresent(), "no browser in PATH, one of " + PROGRAMS);
@@ -59,7 +59,7 @@ final class TestBrowser implements AutoCloseable {
                 .findFirst();
     }
 
-    /** A window with connections and storage of its own. */
+    /** Opens a window with its own connections and storage. */
     Window newWindow() {
         return new Window(
                 browser.newContext(
@@ -70,7 +70,7 @@ final class TestBrowser implements AutoCloseable {
 
     /** Its tabs share their connections, as in a real window. */
     record Window(BrowserContext context) implements AutoCloseable {
-        /** A new tab that shows this address. */
+        /** Opens this address in a new tab. */
         Page page(String address) {
             Page page = context.newPage();
             page.setDefaultTimeout(LIMIT);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One chain on three machines: a network of four, two masternodes that joined it by its line, and a host. */
+/** One chain on three machines: a network of four masternodes, two more that joined with its join string, and a single host. */
 final class ThreeOwners implements AutoCloseable {
     private static final int MASTERNODES = 7;
     private static final int QUORUM = 5;
@@ -25,7 +25,7 @@ final class ThreeOwners implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Pattern ADDRESS = Pattern.compile("TIME0\\w+");
 
-    /** Nothing but the masternodes themselves keeps the quorum then. */
+    /** With this strategy, only the masternodes' coordinated shutdown protects the quorum. */
     private static final String ALL_AT_ONCE =
             "  rollout: {strategy: AllAtOnce, gates: {interval: 1s, handshakes: {stableFor: 4s}}}\n";
 
@@ -46,7 +46,9 @@ final class ThreeOwners implements AutoCloseable {
     private final Timenet joiner;
     private final Host host;
 
-    /** @param given a folder that the host may read */
+    /**
+     * @param given a directory that the host can read
+     */
     ThreeOwners(Path folder, Path given) {
         this.folder = folder;
         founder = new Timenet(folder.resolve("founder"), lan.plug());
@@ -54,7 +56,7 @@ final class ThreeOwners implements AutoCloseable {
         host = new Host("single", lan.plug().namespace(), given);
     }
 
-    /** Does as docs/join.md says, until all seven sign. */
+    /** Follows docs/join.md until all seven masternodes sign blocks. */
     void start(String packaged) throws IOException {
         Path file = Files.writeString(folder.resolve("founded.yaml"), FOUNDED + ALL_AT_ONCE);
         Command.atOnce(
@@ -79,7 +81,7 @@ final class ThreeOwners implements AutoCloseable {
         awaitAll();
     }
 
-    /** Registering gives no vote: the joiner is told what to ask for, and the founder endorses all three. */
+    /** Registration grants no vote. The joiner's status shows the command to ask for, and the founder endorses all three standbys. */
     private void endorseGuests() {
         Eventually.await("three standbys", () -> requireNonNull(chain().seats()).standbys() == 3);
         assertThat(chain().members()).isEqualTo(4);
@@ -133,7 +135,7 @@ final class ThreeOwners implements AutoCloseable {
                 .succeeded();
     }
 
-    /** All three upgrade at one moment, under payments; the test fails if one of those is lost, or the quorum. */
+    /** All three owners upgrade simultaneously under load. Fails if a payment or the quorum is lost. */
     void upgrade(String image, String packaged) throws IOException {
         Instant began = Instant.now();
         long starts = host.starts();
@@ -150,7 +152,7 @@ final class ThreeOwners implements AutoCloseable {
         assertQuorumStayed(began);
     }
 
-    /** By the order of stops and starts, which a busy machine does not change. */
+    /** Checks the order of stops and starts, which does not depend on machine load. */
     private void assertQuorumStayed(Instant since) throws IOException {
         List<String> changes =
                 logs().stream()
@@ -193,7 +195,7 @@ final class ThreeOwners implements AutoCloseable {
                 () -> host.isReady() && host.isInTime(INTERVAL) && chain().live() == MASTERNODES);
     }
 
-    /** As the founder sees it. */
+    /** The chain status of the founder's network. */
     ChainStatus chain() {
         return requireNonNull(requireNonNull(founder.status().getStatus()).chain());
     }

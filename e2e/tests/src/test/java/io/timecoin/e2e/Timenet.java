@@ -28,22 +28,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The packaged {@code timenet} with folders of its own, so that a test sees nothing of this machine's networks. */
+/** Runs the packaged {@code timenet} with its own directories, isolated from the other networks on this machine. */
 public final class Timenet {
-    /** One network's ports. */
+    /** The size of a network's port block. */
     private static final int PORTS = 100;
 
-    /** Below the ports that the system gives to connections: one of those would be in a node's way. */
+    /** Below the ephemeral port range, where an outgoing connection could take a node's port. */
     private static final int FIRST_BASE = 20_000;
 
     private static final int LAST_BASE = 32_700;
 
     private final Path folder;
 
-    /** Keeps the block of ports from other tests: no node uses the first one. */
+    /** Reserves the port block against other tests by holding its first port, which no node uses. */
     private final ServerSocket ports = freePorts();
 
-    /** What stands before each command. */
+    /** Prepended to each command. */
     private final List<String> prefix;
 
     public Timenet(Path folder) {
@@ -51,14 +51,14 @@ public final class Timenet {
         this.prefix = List.of();
     }
 
-    /** That of a person on another machine, with the images that all tests share. */
+    /** Simulates a user on another machine, with the shared images. */
     Timenet(Path folder, Lan.Port port) {
         this.folder = folder;
         this.prefix = List.of("nsenter", "--net=/run/netns/" + port.namespace());
         useImages(SharedImages.ofNodes());
     }
 
-    /** One for {@code --on}, with the archives and the kubeconfig of the tests' cluster. */
+    /** Creates an instance for {@code --on}, with the image archives and kubeconfig of the test cluster. */
     public static Timenet forClusters(Path folder) {
         Timenet timenet = new Timenet(folder);
         Directories shared = SharedImages.machine().directories();
@@ -74,17 +74,17 @@ public final class Timenet {
         return Launcher.HOME.resolve("docs").resolve(name);
     }
 
-    /** The file of the default network. */
+    /** The manifest of the default network. */
     public Path testnet() {
         return Launcher.HOME.resolve("manifests/networks/testnet.yaml");
     }
 
-    /** The HTTP address of the masternode in a slot, in the order of the file. */
+    /** The HTTP address of the masternode at this index, in manifest order. */
     String rpc(int slot) {
         return "http://127.0.0.1:" + (portBase() + 1 + slot);
     }
 
-    /** The masternodes in the first slots. */
+    /** The first {@code count} masternodes. */
     List<Node> nodes(int count) {
         return IntStream.range(0, count).mapToObj(slot -> new Node(rpc(slot))).toList();
     }
@@ -94,13 +94,13 @@ public final class Timenet {
         return "--port-base=" + portBase();
     }
 
-    /** Brings up the default network, with the images that all tests share. */
+    /** Starts the default network with the shared images. */
     CommandResult up() {
         useImages(SharedImages.ofNodes());
         return run("up", testnet().toString(), portOption());
     }
 
-    /** Joins the chain of another network of this machine with one masternode. */
+    /** Joins the chain of another local network with one masternode. */
     CommandResult join(String joinString, String tier) {
         useImages(SharedImages.ofNodes());
         return run(
@@ -113,13 +113,13 @@ public final class Timenet {
                 "--file=" + folder.resolve("joined.yaml"));
     }
 
-    /** Resumes the network in these folders as it is, with the image that it names. */
+    /** Resumes the stored network unchanged, with the image in its spec. */
     CommandResult resume() {
         useImages(SharedImages.ofNodes());
         return run("up");
     }
 
-    /** Lays down what a release left in these folders: a network, and a wallet that has coins in it. */
+    /** Restores the files that a release stored: a network, and a wallet with coins in it. */
     void restoreReleased(String commit) throws IOException {
         Path archive =
                 Launcher.HOME.resolve(
@@ -128,12 +128,12 @@ public final class Timenet {
         Files.writeString(stateFolder().resolve("ports.json"), "{\"base\": " + portBase() + "}");
     }
 
-    /** Runs a command to its end. */
+    /** Runs a command and waits for it to exit. */
     public CommandResult run(String... arguments) {
         return start(arguments).finish();
     }
 
-    /** Runs another program to its end, with this test's folders. */
+    /** Runs another program with this test's directories, and waits for it to exit. */
     CommandResult run(ProcessBuilder program) {
         return start(program).finish();
     }
@@ -153,20 +153,20 @@ public final class Timenet {
         }
     }
 
-    /** Copies a folder of another image store into this test's own, with the file times that trained caches depend on. */
+    /** Copies a directory of another image store into this test's store. Preserves file times, which the AOT caches depend on. */
     void copyImages(Path store, String part) throws IOException {
         Path copy = images().resolve(part);
         Files.createDirectories(copy.getParent());
         Command.run("cp", "-Rp", store.resolve(part).toString(), copy.toString());
     }
 
-    /** Makes a release, with the Java that other tests have linked for images. */
+    /** Builds a release, reusing the Java runtime that other tests linked for images. */
     CommandResult release(String... arguments) {
         useImages(SharedImages.folder());
         return start(Release.class, arguments).finish();
     }
 
-    /** Runs a command of {@code time-cli} to its end. */
+    /** Runs a {@code time-cli} command and waits for it to exit. */
     CommandResult cli(String... arguments) {
         return start(TimeCli.class, arguments).finish();
     }
@@ -192,7 +192,7 @@ public final class Timenet {
         return new Directories(folder.resolve("state"), folder.resolve("data"));
     }
 
-    /** Runs a line as a reader of the manual types it in a checkout, which is built. */
+    /** Runs a shell command from the manual as if in a built checkout. */
     CommandResult shell(String line) {
         Path checkout = folder.resolve("checkout");
         try {
@@ -211,7 +211,7 @@ public final class Timenet {
         return run(shell);
     }
 
-    /** The real one would build the project first, which is being built. */
+    /** Writes a substitute launcher. The real one would start a build while the current build is still running. */
     private void launcher(Path file, Class<?> program) throws IOException {
         String command = "'" + String.join("' '", Launcher.command(program)) + "'";
         Files.writeString(file, "#!/bin/sh\nexec " + command + " \"$@\"\n");
@@ -232,7 +232,7 @@ public final class Timenet {
         return TimeNetworkCodec.parse(json.toString(UTF_8));
     }
 
-    /** A path for a file of the test. */
+    /** A path in the test's directory. */
     Path file(String name) {
         return folder.resolve(name);
     }
@@ -245,7 +245,7 @@ public final class Timenet {
         Eventually.await("the end of the supervisor", () -> !supervisor.isAlive());
     }
 
-    /** The folder in which the state of the network stands. */
+    /** The network's state directory. */
     Path stateFolder() {
         return directories().networks().resolve("testnet");
     }
@@ -288,7 +288,7 @@ public final class Timenet {
             }
             first.close();
         } catch (IOException inUse) {
-            // The next block may be free.
+            // Try the next port block.
         }
         return Optional.empty();
     }

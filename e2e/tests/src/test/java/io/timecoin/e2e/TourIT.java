@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tour of this machine, command by command from its own page: a reader gets what it shows. */
+/** Runs each command of the local tour from its page, and checks that the output matches the page. */
 @Order(1)
 class TourIT {
-    /** The rest of the page takes a cluster. */
+    /** The rest of the page requires a cluster. */
     private static final String END = "## The same on Kubernetes";
 
-    /** How RPC addresses begin on the page, where no other network has the first ports. */
+    /** The prefix of RPC addresses on the page, which assumes that the first port block is free. */
     private static final String ADDRESS = "127.0.0.1:241";
 
-    /** What differs from run to run: numbers, times and hashes. */
+    /** Output that varies between runs: numbers, durations and hashes. */
     private static final Pattern VARYING = Pattern.compile("\\d+(\\.\\d+)?s?[;,]?|[0-9a-f]{12}");
 
     private static final String ANYTHING = "…";
@@ -56,7 +56,7 @@ class TourIT {
     private void follow(PageCommand command) {
         String where = "%s, line %d of the tour".formatted(command.text(), command.line());
         if (command.text().startsWith("./timenet status")) {
-            // What happened before it is seen a moment later.
+            // The effect of the previous command becomes visible after a delay.
             Eventually.await("what is shown for " + where, () -> missing(command).isEmpty());
             return;
         }
@@ -78,7 +78,7 @@ class TourIT {
         return missing(command, run(command));
     }
 
-    /** The lines that the page shows and the answer lacks, from the first one that is not there in its place. */
+    /** The expected lines that the output lacks, starting at the first one that is not found in order. */
     private List<String> missing(PageCommand command, CommandResult answer) {
         List<String> shown =
                 here(command)
@@ -113,7 +113,7 @@ class TourIT {
                 .collect(Collectors.joining(".*"));
     }
 
-    /** The same with the ports that the network has got. */
+    /** Rewrites the command to use the network's actual ports. */
     private PageCommand here(PageCommand command) {
         return StateFiles.read(new NetworkFolder(timenet.stateFolder()).ports(), PortBlock.class)
                 .map(ports -> command.with(ADDRESS, "127.0.0.1:" + ports.base() / 100))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A local network of the previous release is upgraded to this build as docs/upgrade.md says, under payments. */
+/** Upgrades a local network of the previous release to this build under load, following docs/upgrade.md. */
 @Isolated("other tests would take the CPU that a block needs to meet its slot")
 class UpgradeIT {
     private static final String IMAGE = "time-node:" + CurrentRelease.VERSION;

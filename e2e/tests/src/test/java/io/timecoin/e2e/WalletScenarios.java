@@ -44,7 +44,7 @@ abstract class WalletScenarios {
 
         shell("echo 'w-1 " + CUSTOMER + " 12.5' > withdrawals");
         String paid = shell(shop + "pay_withdrawals && cat paid");
-        // As after a crash between the payment and its record.
+        // Simulates a crash after the payment was sent but before it was recorded.
         assertThat(shell(shop + "rm paid && pay_withdrawals && cat paid"))
                 .isEqualTo(paid)
                 .startsWith("w-1 ");
@@ -121,7 +121,7 @@ abstract class WalletScenarios {
         }
     }
 
-    /** Both owners call theirs bronze-0. */
+    /** Both owners have a masternode named bronze-0. */
     private long bronzeMasternodes() {
         return shell("./time-cli masternode-list")
                 .lines()

@@ -1,4 +1,4 @@
-/** Networks of real processes on this machine, driven through the command line as a person would. */
+/** Networks of real local processes, driven through the command line. */
 @NullMarked
 package io.timecoin.e2e;
 

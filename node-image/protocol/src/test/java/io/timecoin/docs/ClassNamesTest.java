@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whoever reads or searches the name of a class knows which one is meant. */
+/** Class names are unambiguous, so that a reader or a search finds the intended class. */
 class ClassNamesTest {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Whoever follows a link of a page, or the page and section that a comment cites, arrives. */
+/** Every link in the docs, and every page and section that a comment cites, exists. */
 class LinksTest {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 
-    /** Folders that hold no sources. */
+    /** Directories without sources. */
     private static final Set<String> LEFT_OUT = Set.of("target", ".git", "dist");
 
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
@@ -35,14 +35,14 @@ class LinksTest {
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|(?m)(?://|^\\s*#).*$");
     private static final Pattern NEXT_LINE = Pattern.compile("\\s*\\R\\s*(?:\\*|//|#)?\\s*");
 
-    /** A page, and what follows where that begins like the name of a section. */
+    /** Matches a page name, and the text after it if that looks like a section name. */
     private static final Pattern CITATION =
             Pattern.compile("([\\w/-]+\\.md)\\b(?:, (?=\\p{Lu})([^.;:)]+))?");
 
-    /** A class, with a method or not. */
+    /** Matches a class name with an optional method. */
     private static final Pattern NAME_OF_CODE = Pattern.compile("`(\\p{Lu}\\w+(?:\\.\\w+)?)`");
 
-    /** What commands of the manual apply. */
+    /** Matches the manifest paths in the manual's commands. */
     private static final Pattern MANIFEST =
             Pattern.compile("\\bmanifests/[\\w/-]+(?:\\.yaml|\\.json)?");
 
@@ -151,7 +151,7 @@ class LinksTest {
         return HEADING.matcher(Files.readString(page)).results().map(m -> m.group(1)).toList();
     }
 
-    /** As web pages of Markdown name their headings. */
+    /** The anchor that Markdown renderers generate for a heading. */
     private static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT)
                 .replaceAll("[^\\p{L}\\p{N} _-]", "")

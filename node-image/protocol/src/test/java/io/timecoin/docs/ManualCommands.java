@@ -10,28 +10,28 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The commands of one program that the manual names, in lines of code and within sentences. */
+/** Extracts a program's commands from the manual, from both code blocks and inline code. */
 public final class ManualCommands {
-    /** What stands in the manual for a number. */
+    /** The manual's placeholder for a number. */
     private static final Pattern NUMBER = Pattern.compile("\\b[A-Z]\\b");
 
-    /** A test of its own follows this page from its beginning to its end. */
+    /** A dedicated test runs this page from start to finish. */
     private static final String TOUR = "tour.md";
 
-    /** Stands for each command of a program. */
+    /** The placeholder for any subcommand. */
     private static final String ANY = "COMMAND";
 
     private ManualCommands() {}
 
     /**
-     * One command.
+     * A command in the manual.
      *
-     * @param words after the program's name, with all that stands in brackets
-     * @param isWhole whether it could be typed; a sentence may name the command alone
+     * @param words the arguments after the program name, including the optional ones in brackets
+     * @param isWhole whether the command is complete; a sentence may give only its name
      */
     public record Written(String page, List<String> words, boolean isWhole) {}
 
-    /** All that the pages of the project say of a program, such as {@code time-cli}. */
+    /** Returns every documented command of a program, such as {@code time-cli}. */
     public static List<Written> of(Path project, String program) throws IOException {
         Pattern line =
                 Pattern.compile(
@@ -55,7 +55,7 @@ public final class ManualCommands {
         return commands.stream().filter(command -> !command.words().contains(ANY)).toList();
     }
 
-    /** A command that a sentence or a table names. */
+    /** A command mentioned in a sentence or table. */
     public static Written written(String page, String command) {
         return new Written(page, words(command), false);
     }
@@ -70,7 +70,7 @@ public final class ManualCommands {
         }
     }
 
-    /** Several of a program stand on one line with commas between them. */
+    /** One line may list several commands, separated by commas. */
     private static Stream<String> each(MatchResult found) {
         return Arrays.stream(found.group(1).split(", "));
     }

@@ -11,24 +11,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A command of a page in Markdown: what follows a prompt {@code $ } in its code, and what the page says that it prints.
+ * A command on a Markdown page: the text after a {@code $ } prompt in a code block, and its documented output.
  *
- * @param text as typed; a line that ends with a backslash goes on in the next one
- * @param output the lines up to the next prompt or the end of the code; empty if the page shows none
- * @param line where it stands in the page, from 1
+ * @param text the command as typed; a trailing backslash continues it on the next line
+ * @param output the lines up to the next prompt or the end of the block; empty if the page shows none
+ * @param line its line number in the page, starting at 1
  */
 public record PageCommand(String text, String output, int line) {
     private static final String PROMPT = "$ ";
     private static final String INDENT = "    ";
     private static final Pattern FENCE = Pattern.compile("\\s*(```|~~~).*");
 
-    /** Stands for each line outside of code, so that the others keep their numbers. */
+    /** Replaces each line outside code blocks, which preserves line numbers. */
     private static final String PROSE = "\0";
 
-    /** What pages write in place of what differs from run to run. */
+    /** The placeholder for output that varies between runs. */
     private static final String ANYTHING = "…";
 
-    /** The commands of a page in their order. */
+    /** Returns a page's commands in order. */
     public static List<PageCommand> of(Path page) throws IOException {
         List<PageCommand> commands = new ArrayList<>();
         List<String> lines = code(Files.readAllLines(page));
@@ -76,15 +76,15 @@ public record PageCommand(String text, String output, int line) {
         return String.join("\n", lines).strip();
     }
 
-    /** The same command with what a reader puts in the place of a word, e.g. of {@code DATA}. */
+    /** Returns this command with a placeholder, such as {@code DATA}, replaced by a value. */
     public PageCommand with(String word, String value) {
         return new PageCommand(text.replace(word, value), output.replace(word, value), line);
     }
 
     /**
-     * Runs the command by bash, to its end.
+     * Runs the command in bash and waits for it to exit.
      *
-     * @return what it prints, errors included, without the last line's end
+     * @return standard output and standard error, without the trailing newline
      */
     public String run(Path folder) throws IOException, InterruptedException {
         Process shell =
@@ -99,7 +99,7 @@ public record PageCommand(String text, String output, int line) {
         return printed;
     }
 
-    /** What a command may print by the page's word, in which {@code …} stands for anything. */
+    /** A pattern for the documented output, in which {@code …} matches anything. */
     public Pattern expected() {
         return Pattern.compile(
                 Arrays.stream(output.split(ANYTHING, -1))

@@ -1,4 +1,4 @@
-/** The commands of the manual, for tests that run them as a reader would. */
+/** Parses the manual's commands for tests that run them. */
 @NullMarked
 package io.timecoin.docs;
 

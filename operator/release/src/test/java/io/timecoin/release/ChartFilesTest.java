@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The chart holds copies and no symbolic links, which Flux drops from a Git source. */
+/** The chart contains copies instead of symbolic links, because Flux drops links from a Git source. */
 class ChartFilesTest {
     private static final Path ROOT = Path.of("../..");
 

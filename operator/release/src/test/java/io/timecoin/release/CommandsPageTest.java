@@ -22,13 +22,13 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** docs/commands.md shows every command as its own help does; shared exit codes and options once for each program. */
+/** docs/commands.md matches each command's help. Shared exit codes and options appear once per program. */
 class CommandsPageTest {
     private static final Path PAGE = Path.of("../../docs/commands.md");
     private static final String BEGIN = "<!-- commands -->\n";
     private static final int WIDTH = 110;
 
-    /** An option that this many commands describe alike is printed once. */
+    /** An option that at least this many commands describe identically is printed once. */
     private static final int SHARED_BY = 5;
 
     private static final Set<String> EXIT_CODES =

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every program, as a process, notices that its standard output cannot be written. */
+/** Every program, run as a process, detects that its standard output is not writable. */
 class LostOutputTest {
     record Program(String name, Class<?> main, String argument, int exitCode) {}
 

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 
-/** Every command of the manual is one that the programs take. */
+/** The programs accept every command in the manual. */
 class ManualCommandsTest {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 
-    /** How the launcher asks for the commands that it carries out itself. */
+    /** Matches the launcher's checks for the commands that it handles itself. */
     private static final Pattern OF_THE_LAUNCHER = Pattern.compile("\"\\$\\{1:-}\" = (\\w+)");
 
     private final CliContext context = CliContext.ofProcess();

@@ -144,7 +144,7 @@ class OperatorFilesTest {
                 objects(chart("coins", values)).get("Deployment coins/time-operator"));
     }
 
-    /** The chart with its own values and some over them. */
+    /** Renders the chart with these overrides of its default values. */
     private String chart(String namespace, String values) throws IOException {
         require("helm");
         Path archive = folder.resolve("time-operator-" + version + ".tgz");
@@ -208,7 +208,7 @@ class OperatorFilesTest {
                 "needs " + program + " in PATH");
     }
 
-    /** The standard output alone, because warnings are no YAML. */
+    /** Returns only standard output, because warnings are not YAML. */
     private String run(List<String> command) throws IOException {
         Path errors = folder.resolve("errors");
         Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Completions of a small program. */
+/** Shell completions for a small sample program. */
 class ProgramHelpTest {
     @Command(
             name = "time-x",

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Every released command takes what it took; new ones may stand beside. */
+/** Every released command still accepts its released options and arguments. New ones may be added. */
 class ReleasedCommandsTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/commands.txt");
 

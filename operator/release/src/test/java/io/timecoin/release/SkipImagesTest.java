@@ -114,7 +114,7 @@ class SkipImagesTest {
         }
     }
 
-    /** Answers without waiting for a request line, so that an attempt at TLS fails at once. Ends with the socket. */
+    /** Responds without waiting for a request line, so that a TLS attempt fails immediately. Runs until the socket closes. */
     private static Void answerNotFound(ServerSocket registry, ExecutorService server)
             throws IOException {
         while (true) {

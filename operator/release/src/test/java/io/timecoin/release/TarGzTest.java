@@ -13,10 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TarGzTest {
-    /** Where a header tells what it is of. */
+    /** The offset of the type flag in a tar header. */
     private static final int TYPE = 156;
 
-    /** dpkg refuses a package with headers of POSIX (x), in which names may be long as well. */
+    /** POSIX extended headers (x) also allow long names, but dpkg rejects packages that use them. */
     @ParameterizedTest
     @CsvSource({"99, 0", "101, L", "300, L"})
     void longNamesAreWrittenAsDpkgReadsThem(int length, char type) throws IOException {

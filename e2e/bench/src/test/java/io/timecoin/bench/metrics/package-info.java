@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the benchmark metrics. */
 @NullMarked
 package io.timecoin.bench.metrics;
 

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who counts as active, as each node tells it (api.md, Status). */
+/** Which masternodes each node reports as active (api.md, Status). */
 class ActiveMasternodesTest {
     private static final Duration COUNTED = Duration.ofMinutes(3);
 

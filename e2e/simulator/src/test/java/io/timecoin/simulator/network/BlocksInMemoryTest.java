@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** As many full blocks as the status names would not fit into the heap of a node. */
+/** The status lists more recent blocks than would fit in a node's heap if they were full. */
 class BlocksInMemoryTest {
     @Test
     void aNodeNamesItsRecentBlocksAndHoldsOnlyTwoOfThem() {

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What nodes tell of the chain and of how far their peers are: the same on each (api.md, Status). */
+/** All nodes report the same chain state and peer heights (api.md, Status). */
 class ChainStatusTest {
-    /** Within it every masternode has sent heartbeats. */
+    /** Long enough for every masternode to send heartbeats. */
     private static final Duration TOLD = Duration.ofSeconds(30);
 
     private final Simulation simulation = new Simulation(1, List.of());

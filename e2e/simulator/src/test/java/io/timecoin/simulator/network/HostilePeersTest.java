@@ -47,9 +47,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * What a peer whose handshake is complete can do to a node: the rows of protocol.md, Reference nodes that it causes.
- */
+/** Misbehaviour of a peer after its handshake: the faults in protocol.md, Reference nodes that a peer can cause. */
 class HostilePeersTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -278,7 +276,7 @@ class HostilePeersTest {
         }
     }
 
-    /** The same message with every whole number above a byte replaced. */
+    /** Returns a copy of the message with every integer replaced, except in byte arrays. */
     private static JsonNode withNumbers(JsonNode node, long number) {
         JsonNode copy = node.deepCopy();
         if (copy instanceof ObjectNode object) {

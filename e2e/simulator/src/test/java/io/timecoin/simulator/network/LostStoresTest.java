@@ -17,9 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who approves payments, as each node tells it (api.md, Status), after masternodes have left and stores were lost. */
+/** Which masternodes are reported as approving payments (api.md, Status) after departures and lost stores. */
 class LostStoresTest {
-    /** Blocks have to carry what the lost approvals helped to certify. */
+    /** Approving resumes only after blocks include the payments that the lost approvals helped to certify. */
     private static final Duration APPROVING = VirtualNetwork.BLOCK_INTERVAL.multipliedBy(30);
 
     private final Simulation simulation = new Simulation(1, List.of());

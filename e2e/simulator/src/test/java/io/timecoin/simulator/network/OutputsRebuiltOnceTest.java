@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node onto whose outputs the blocks of the others do not go (consensus.md, Faults). */
+/** A node whose UTXO set does not match the other nodes' blocks (consensus.md, Faults). */
 class OutputsRebuiltOnceTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 
-    /** What the nodes do about it. */
+    /** The effects with which the nodes respond. */
     private final List<NodeEffect> remedies = new ArrayList<>();
 
     private final VirtualNetwork network =

@@ -27,8 +27,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A node that fetches blocks past the height that it is deciding must not decide that height any more: it could not
- * commit it, and halted for good. The scenario of random faults found it with seed 730.
+ * A node that syncs past the height that it is deciding must abandon that height. Otherwise it cannot commit the decision and halts
+ * permanently. Found by the random fault scenario with seed 730.
  */
 class OvertakenHeightTest {
     private static final int MISSED = 10;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who counts for a node's quorum, and which leaders it waits for, with quick and with slow blocks. */
+/** Which peers count towards a node's quorum, and which leaders it waits for, with short and long block intervals. */
 @ParameterizedClass
 @ValueSource(strings = {"PT2S", "PT10M"})
 class PresenceTest {
@@ -102,7 +102,7 @@ class PresenceTest {
         assertThat(leader.block(next).orElseThrow().certificate().round()).isZero();
     }
 
-    /** Until a second before the slot of the fourth block. */
+    /** Runs until one second before the slot of the fourth block. */
     private void runUntilJustBeforeASlot() {
         network.startAll();
         network.run(Duration.between(network.now(), network.genesis().slotTime(4)).minusSeconds(1));

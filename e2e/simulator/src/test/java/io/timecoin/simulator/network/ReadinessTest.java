@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When a node says that it can be relied on (api.md, Status). */
+/** When a node reports itself ready (api.md, Status). */
 class ReadinessTest {
     private static final Duration SOON = Duration.ofSeconds(10);
 

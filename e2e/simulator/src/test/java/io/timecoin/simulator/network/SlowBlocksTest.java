@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The limits of stopping, syncing and protocol upgrades at the default interval of ten minutes. */
+/** Time limits of shutdown, sync and protocol upgrades at the default block interval of ten minutes. */
 class SlowBlocksTest {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -128,7 +128,7 @@ class SlowBlocksTest {
         assertThat(network.node(0).status().rules().inForce()).isEqualTo(begun ? 2 : 1);
     }
 
-    /** Until so long after the slot of this height; at first it starts the network. */
+    /** Runs until the given time after the slot of this height. Starts the network if no node is running. */
     private void runUntil(long height, Duration afterSlot) {
         if (network.up().isEmpty()) {
             network.startAll();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Timers of consensus are never cancelled, so that most of them come too late: only those that end a wait are reported. */
+/** Consensus timers are never cancelled, so most of them are stale when they fire. Only those that end a wait count as timeouts. */
 class TimeoutReportsTest {
     private static final Duration SOME_BLOCKS = VirtualNetwork.BLOCK_INTERVAL.multipliedBy(5);
 

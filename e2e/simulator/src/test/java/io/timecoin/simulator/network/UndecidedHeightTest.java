@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a height costs that is stuck after a failed round. */
+/** The message cost of a height that is stuck after a failed round. */
 class UndecidedHeightTest {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
     private static final int RESENDS = 3;

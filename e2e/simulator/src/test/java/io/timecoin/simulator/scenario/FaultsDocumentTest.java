@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** node-image/FAULTS.md names tests that exist, and leaves out no scenario. */
+/** node-image/FAULTS.md names only tests that exist, and lists every scenario. */
 class FaultsDocumentTest {
     private static final Path ROOT = Path.of("../..");
 
-    /** A class, a method of it, or after an ellipsis a method of the class named last. */
+    /** Matches a class, a class and method, or an ellipsis and a method of the previously named class. */
     private static final Pattern TEST =
             Pattern.compile("`(?:(\\w+(?:Test|IT|Scenarios))|…)(?:\\.(\\w+))?(?: [^`]*)?`");
 

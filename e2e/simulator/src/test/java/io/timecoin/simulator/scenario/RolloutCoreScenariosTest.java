@@ -63,7 +63,7 @@ class RolloutCoreScenariosTest {
             return RolloutCoreScenarios.end(simulation, network, operator);
         }
 
-        /** Runs until the chain follows rules that the first release does not know. */
+        /** Runs until a rule set that the first release does not support is active. */
         void activateRules() {
             simulation.within(
                     network,
@@ -86,7 +86,7 @@ class RolloutCoreScenariosTest {
         Cluster mainnet = new Cluster(10, TEN_MINUTES);
         mainnet.operator.configure(rollout -> rollout.put("canary", 1));
         mainnet.running(CURRENT);
-        // The worst moment: a block is due in the middle, and a wave waits for it.
+        // Worst case: a block is due in the middle of the rollout, and a wave waits for it.
         mainnet.network.run(Duration.ofMinutes(9));
         long height = mainnet.network.height();
 

@@ -98,7 +98,7 @@ class ScenarioTest {
         assertThat(other.value()).isNotEqualTo(first.value());
     }
 
-    /** Who alone had the certificate was away for several sets, or had forgotten the transaction. */
+    /** The only node with the certificate was offline for several masternode sets, or had dropped the transaction. */
     @ParameterizedTest
     @ValueSource(longs = {38, 50, 910_041, 920_001, 940_158})
     @Tag("slow")
@@ -106,7 +106,7 @@ class ScenarioTest {
         run(Scenario.MASTERNODES_COME_AND_GO, seed);
     }
 
-    /** Masternodes that had restarted waited for their own reports, and for one that had left before it signed anything. */
+    /** Restarted masternodes waited for their own lock reports, and for one from a masternode that left before it signed anything. */
     @ParameterizedTest
     @ValueSource(longs = 940_120)
     @Tag("slow")
@@ -135,7 +135,7 @@ class ScenarioTest {
         run(Scenario.ISOLATED_BESIDE_A_LIAR, seed);
     }
 
-    /** Two restarted leaders had the newest block, and were not in their round yet. */
+    /** Two restarted leaders had the latest block, but had not reached their round yet. */
     @ParameterizedTest
     @ValueSource(longs = 115)
     @Tag("slow")

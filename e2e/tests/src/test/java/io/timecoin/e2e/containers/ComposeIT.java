@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIf(value = Docker.ANSWERS, disabledReason = Docker.MISSING)
 class ComposeIT {
-    /** Tags of this test, so that it replaces no image of somebody else. */
+    /** The tags are specific to this test, so that it overwrites no other image. */
     private static final String IMAGE = "time-node:1.2.0-containers";
 
     private static final String NEXT_IMAGE = "time-node:1.2.1-containers";
@@ -69,7 +69,7 @@ class ComposeIT {
         compose("up", "--detach");
     }
 
-    /** Docker's plugin, or else the program of its own. */
+    /** The Docker Compose plugin, or else the standalone program. */
     private static List<String> program() {
         if (Command.isThere("docker")
                 && new RunningCommand(new ProcessBuilder("docker", "compose", "version"))
@@ -148,7 +148,7 @@ class ComposeIT {
         assertThat(node("gold-0").version()).isEqualTo("1.2.0-containers");
     }
 
-    /** Waits until everybody has so many blocks on top of what the first has now. */
+    /** Waits until every node is this many blocks above the first node's current height. */
     private void awaitBlocks(int blocks) {
         long height = Math.max(0, node("gold-0").height()) + blocks;
         Eventually.await("height " + height + " everywhere", () -> lowestHeight() >= height);
@@ -161,7 +161,7 @@ class ComposeIT {
                 .orElseThrow();
     }
 
-    /** Its port changes with each start. */
+    /** Looks up the published port, which changes on each start. */
     private Node node(String masternode) {
         Ports.Binding[] published =
                 Docker.client()

@@ -125,14 +125,14 @@ class TestnetIT {
         }
     }
 
-    /** These tests share a container, which must not idle beside the others. */
+    /** These tests share a container, which must not keep running during the other tests. */
     @Nested
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     class RestrictedContainer {
         private final String volume = "time-testnet-" + UUID.randomUUID();
         private TimeTestnetContainer testnet = restricted();
 
-        /** As Kubernetes would run it: read-only, without capabilities, its chain in a volume. */
+        /** Configured as on Kubernetes: a read-only root file system, no capabilities, and the chain in a volume. */
         private TimeTestnetContainer restricted() {
             return new TimeTestnetContainer(IMAGE)
                     .withCreateContainerCmdModifier(create ->

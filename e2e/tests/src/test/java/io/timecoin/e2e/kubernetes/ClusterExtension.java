@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives tests the cluster that they ask for: made once, with the operator installed, and removed after its last test. */
+/** Provides the cluster that a test requests. It is created once, with the operator installed, and deleted after its last test. */
 final class ClusterExtension
         implements ExecutionCondition, ParameterResolver, AfterTestExecutionCallback {
     private static final ExtensionContext.Namespace STORE =
@@ -37,7 +37,7 @@ final class ClusterExtension
 
     private static TestCluster cluster(ExtensionContext context) {
         ClusterLayout layout = layout(context);
-        // One class needs workers, and they cost a third of a core for as long as they run.
+        // Only one class needs workers, and they use a third of a core while they run.
         ExtensionContext owner =
                 switch (layout) {
                     case ONE_NODE -> context.getRoot();
@@ -46,7 +46,7 @@ final class ClusterExtension
         return owner.getStore(STORE).computeIfAbsent(layout, TestCluster::start, TestCluster.class);
     }
 
-    /** What a person would look at first. */
+    /** Prints the cluster's state after a failure. */
     @Override
     public void afterTestExecution(ExtensionContext context) {
         if (context.getExecutionException().isPresent()) {

@@ -11,7 +11,7 @@ final class Images {
     static final String NODE = "time-node:1.2.0";
     static final String NEXT_NODE = "time-node:1.2.1";
 
-    /** Its nodes say that they are of another network, so that nobody shakes hands with them. */
+    /** Its nodes claim to belong to another network, so all their handshakes fail. */
     static final String FOREIGN_NODE = "time-node:1.2.2";
 
     static final String NOWHERE = "time-node:9.9.9";

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One network is restored from a backup, adopted after a deletion, given a neighbour, and deleted for good. */
+/** One network is restored from a backup, adopted after a deletion, run beside a second network, and finally deleted. */
 @OnCluster(ClusterLayout.ONE_NODE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -155,7 +155,7 @@ class LifecycleIT {
                                                                 .getNamespace())));
     }
 
-    /** What is labelled as the network's, as {@code kind/name}. */
+    /** The objects with the network's label, as {@code kind/name}. */
     private List<String> objects() {
         return network.kubectl("get", KINDS, "-l", "time-coin.io/network=testnet", "-o", "name")
                 .lines()

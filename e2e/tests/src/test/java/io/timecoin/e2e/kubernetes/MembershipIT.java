@@ -130,7 +130,7 @@ class MembershipIT {
         first.assertOneHash();
     }
 
-    /** Once it has no name that only this cluster knows. */
+    /** The join string, once it contains no cluster-internal addresses. */
     private static Optional<JoinLine> line(TimeNetworkStatus status) {
         return Optional.ofNullable(status.chain())
                 .map(ChainStatus::join)

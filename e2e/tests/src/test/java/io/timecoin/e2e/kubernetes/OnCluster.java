@@ -8,16 +8,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/**
- * Tests that need a whole cluster, which they share with others that run beside them. Skipped where there is none to be
- * had.
- */
+/** Marks tests that need a real cluster, which they share with concurrent tests. They are skipped if no cluster is available. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ClusterExtension.class)
 @ResourceLock(value = OnCluster.NODES, mode = ResourceAccessMode.READ)
 @interface OnCluster {
-    /** Who takes a node or the operator away from everybody has this lock alone. */
+    /** A test that disrupts a node or the operator must hold this lock exclusively. */
     String NODES = "nodes of the cluster";
 
     ClusterLayout value();

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * The operator as a guest: with the rights of one namespace, under its quota and the restricted policy. Its network is then
- * drained. Both need the cluster alone.
+ * Runs the operator with the RBAC permissions of one namespace, under its quota and the restricted Pod Security Standard. The network is
+ * then drained. Both tests need exclusive use of the cluster.
  */
 @OnCluster(ClusterLayout.ONE_NODE)
 @ResourceLock(OnCluster.NODES)
@@ -93,7 +93,7 @@ class OneNamespaceIT {
         network.assertOneHash();
     }
 
-    /** All that belongs into the namespace: the cluster's administrator has seen to the rest. */
+    /** Installs only the namespaced objects; a cluster administrator would install the rest. */
     private void install() {
         String manifests =
                 cluster.kubectl(

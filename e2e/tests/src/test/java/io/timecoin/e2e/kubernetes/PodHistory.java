@@ -8,15 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Every Pod that there was since this was made, counted by its UID in a watch. Events would not do: the API server may
- * drop or merge them.
- */
+/** Records the UID of every Pod through a watch. Events are unsuitable, because the API server may drop or merge them. */
 final class PodHistory implements AutoCloseable {
     private final Map<String, Set<String>> uidsByName = new ConcurrentHashMap<>();
     private final SharedIndexInformer<Pod> informer;
 
-    /** Begins with the Pods that are selected now. */
+    /** Starts with the Pods that currently match. */
     PodHistory(Informable<Pod> selected) {
         informer = selected.inform(new Recorder());
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A whole cluster with the operator installed as its users install it. */
+/** A real cluster with the operator installed the way users install it. */
 final class TestCluster implements AutoCloseable {
     private static final String ZONES_NAME = "time-e2e";
     static final String OPERATOR_NAMESPACE = "time-system";
@@ -53,7 +53,7 @@ final class TestCluster implements AutoCloseable {
             SourceCluster source = new SourceCluster(context);
             return start(source, source.isRunning() ? () -> {} : source::delete);
         }
-        // timenet --on kind knows only the default name.
+        // timenet --on kind supports only the default cluster name.
         KindCluster kind =
                 switch (layout) {
                     case ONE_NODE -> new KindCluster(context, KindCluster.DEFAULT_NAME, false);
@@ -86,7 +86,7 @@ final class TestCluster implements AutoCloseable {
         return client.pods().inNamespace(OPERATOR_NAMESPACE).list().getItems();
     }
 
-    /** Waits until the Deployment of the operator is as it is wanted. */
+    /** Waits for the rollout of the operator's Deployment. */
     void awaitOperator() {
         kubectl(
                 "-n",
@@ -105,12 +105,12 @@ final class TestCluster implements AutoCloseable {
         return client;
     }
 
-    /** Runs kubectl; a failure fails the test with what it said. */
+    /** Runs kubectl. A failure fails the test with its output. */
     String kubectl(String... arguments) {
         return cluster.kubectl(arguments);
     }
 
-    /** Runs kubectl, which is to be refused, and returns what it said. */
+    /** Runs kubectl, expects it to fail, and returns the error message. */
     String refused(String... arguments) {
         try {
             throw new AssertionError("not refused: " + cluster.kubectl(arguments));

@@ -27,7 +27,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A network of four masternodes in a namespace, which refuses Pods that are not of the restricted standard. */
+/** A network of four masternodes in a namespace that enforces the restricted Pod Security Standard. */
 final class TestNetwork {
     static final List<String> MASTERNODES = List.of("gold-0", "silver-0", "bronze-0", "free-0");
 
@@ -35,7 +35,7 @@ final class TestNetwork {
     private final String namespace;
     private final String name;
 
-    /** In a namespace of its own. */
+    /** Uses a new namespace. */
     TestNetwork(TestCluster cluster) {
         this(cluster, "test-" + UUID.randomUUID(), "testnet");
     }
@@ -84,18 +84,18 @@ final class TestNetwork {
         return bringUp("Delete");
     }
 
-    /** Applies the network with volumes that are deleted with it or retained, and waits until it runs. */
+    /** Applies the network with this volume reclaim policy, and waits until it runs. */
     TimeNetworkStatus bringUp(String reclaim) {
         apply(yaml(reclaim));
         return awaitComplete();
     }
 
     /**
-     * Gates are quick, and a wave may take as long as a busy machine needs. A slot is twice as long as in the examples,
-     * so that it is missed for want of votes and not for want of a processor.
+     * Uses short gates, and a wave deadline that is long enough for a busy machine. Slots are twice as long as in the examples, so that a
+     * missed slot indicates missing votes and not CPU starvation.
      */
     String yaml(String reclaim) {
-        // So little processor that the Pods of all tests at a time fit on two cores.
+        // The CPU request is small, so that the Pods of all concurrent tests fit on two cores.
         String pool =
                 "storage: {size: 1Gi, reclaim: %s}, resources: {requests: {cpu: 50m}, limits: {memory: 384Mi}}"
                         .formatted(reclaim);
@@ -134,7 +134,7 @@ final class TestNetwork {
         patch("{\"spec\":{\"image\":\"" + image + "\"}}");
     }
 
-    /** As a drain does: asks again while the disruption budget refuses. */
+    /** Retries while the PodDisruptionBudget refuses, as a drain does. */
     void evict(String masternode) {
         Eventually.await(
                 "the eviction of " + masternode,
@@ -167,7 +167,7 @@ final class TestNetwork {
         return status();
     }
 
-    /** Waits until the status is about the spec as it is now, and the rollout of it is complete. */
+    /** Waits until the status reflects the current spec and its rollout is complete. */
     TimeNetworkStatus awaitComplete() {
         return await(
                 "complete",
@@ -201,7 +201,7 @@ final class TestNetwork {
         return Optional.ofNullable(status.masternodes()).map(MasternodeCounts::ready).orElse(0);
     }
 
-    /** The rollout that ended last. */
+    /** The most recently finished rollout. */
     static RolloutRecord lastRollout(TimeNetworkStatus status) {
         return status.history().getFirst();
     }
@@ -214,12 +214,12 @@ final class TestNetwork {
         return cluster.client().pods().inNamespace(namespace).withLabel(Labels.NETWORK, name);
     }
 
-    /** The Pods from now on. */
+    /** Starts recording the network's Pods. */
     PodHistory watchPods() {
         return new PodHistory(selectedPods());
     }
 
-    /** The Pods' UIDs by their names. */
+    /** Pod UIDs by Pod name. */
     SortedMap<String, String> uids() {
         SortedMap<String, String> uids = new TreeMap<>();
         pods().forEach(pod -> uids.put(pod.getMetadata().getName(), pod.getMetadata().getUid()));
@@ -230,7 +230,7 @@ final class TestNetwork {
         return new Names(name).pod(masternode);
     }
 
-    /** What a node says of itself; nothing while it does not answer. */
+    /** The node's status, or empty if it does not respond. */
     Optional<NodeStatus> node(String masternode) {
         String path =
                 "/api/v1/namespaces/%s/pods/%s:24101/proxy/status"
@@ -247,19 +247,19 @@ final class TestNetwork {
         return node(masternode).map(node -> node.chain().height()).orElse(-1L);
     }
 
-    /** The highest height that any masternode has. */
+    /** The greatest height of any masternode. */
     long height() {
         return MASTERNODES.stream().mapToLong(this::height).max().orElseThrow();
     }
 
-    /** Waits until every masternode has this height and a block more was made. */
+    /** Waits until every masternode has reached this height. */
     void awaitHeight(long wanted) {
         Eventually.await(
                 "every masternode of %s at height %d".formatted(name, wanted),
                 () -> MASTERNODES.stream().allMatch(node -> height(node) >= wanted));
     }
 
-    /** All masternodes hold the same block at the highest height that all of them have. */
+    /** Asserts that all masternodes have the same block at their highest common height. */
     void assertOneHash() {
         Eventually.await(
                 "one hash at one height",
@@ -276,7 +276,7 @@ final class TestNetwork {
                 });
     }
 
-    /** Every masternode is connected to every other, and nobody between them can read along. */
+    /** Asserts that every masternode has an encrypted connection to every other. */
     void assertEncrypted() {
         assertThat(MASTERNODES)
                 .allSatisfy(name ->
@@ -294,7 +294,7 @@ final class TestNetwork {
                 .findFirst();
     }
 
-    /** Deletes the namespace with all that is in it; it goes while the next test begins. */
+    /** Deletes the namespace without waiting, so that the next test can start. */
     void remove() {
         cluster.kubectl("delete", "namespace", namespace, "--wait=false", "--ignore-not-found");
     }

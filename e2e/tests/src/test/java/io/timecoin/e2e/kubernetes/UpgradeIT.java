@@ -84,7 +84,7 @@ class UpgradeIT {
         cluster.load(previous.archives());
         cluster.installOperator(previous.checkout().resolve("manifests"));
         awaitOperatorImage("time-operator:" + PreviousRelease.VERSION);
-        // Not through this version's Java types, which write fields that the previous CRD lacks.
+        // Avoids this version's Java types, which write fields that the previous CRD lacks.
         Path manifest = folder.resolve("network.yaml");
         StateFiles.writeText(
                 manifest,

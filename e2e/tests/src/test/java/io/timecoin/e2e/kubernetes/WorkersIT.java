@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** A network over the workers of several zones. */
+/** A network spread over workers in several zones. */
 @OnCluster(ClusterLayout.THREE_ZONES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(3)
@@ -78,7 +78,7 @@ class WorkersIT {
         network.assertOneHash();
     }
 
-    /** A worker with one masternode alone: the quorum outlives its loss. */
+    /** A worker that runs only one masternode, so that the quorum survives its loss. */
     private String workerOfOne() {
         Map<String, Long> byWorker =
                 network.pods().stream()

@@ -1,4 +1,4 @@
-/** Networks on whole Kubernetes clusters: installed from {@code manifests/}, upgraded, broken and deleted. */
+/** Networks on real Kubernetes clusters: installation from {@code manifests/}, upgrades, faults and deletion. */
 @NullMarked
 package io.timecoin.e2e.kubernetes;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class AddressTest {
-    /** The reference refuses every address of the length that it makes (protocol.md, Keys, trap a). */
+    /** The reference node rejects every address of the length that it generates itself (protocol.md, Keys, trap a). */
     private static final String REFUSED_BY_THE_REFERENCE_ONLY =
             "TIME0K8wwmqtqkdG34pdjmMqrXX85TFH7bpM3X";
 

@@ -13,7 +13,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
-/** Images that no honest writer made. */
+/** Malformed encodings. */
 class BincodeReaderTest {
     @Property
     void bytesAreABlockOrAreRefusedWithAReason(@ForAll byte[] bytes) {
@@ -34,7 +34,7 @@ class BincodeReaderTest {
                 .isThrownBy(() -> Bincode.decodeBlock(cut));
     }
 
-    /** U+FFFD stands for what is no UTF-8, and is a character itself. */
+    /** U+FFFD replaces invalid UTF-8, but is also a valid character itself. */
     @Test
     void aTextIsUtf8() {
         Bytes replacement = new BincodeWriter().text("\ufffd").toBytes();

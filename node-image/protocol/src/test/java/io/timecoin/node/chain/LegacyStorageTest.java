@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Records of the reference's stores, read element by element: the binary form holds for them too. */
+/** Reads records from the reference node's stores field by field, to check that they use the same binary encoding. */
 class LegacyStorageTest {
-    /** Names in the order of their numbers (protocol.md, Types). */
+    /** In the order of their numeric codes (protocol.md, Types). */
     private static final List<String> TIERS = List.of("Free", "Bronze", "Silver", "Gold");
 
     @ParameterizedTest

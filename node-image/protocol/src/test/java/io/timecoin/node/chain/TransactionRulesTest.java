@@ -167,7 +167,7 @@ class TransactionRulesTest {
         assertThat(Bincode.size(transaction)).isEqualTo(Bincode.encode(transaction).length());
     }
 
-    /** Alice pays 10 TIME to Bob, who adds a coin of his own and gets it back. */
+    /** Alice pays 10 TIME to Bob, who adds one of his own coins as an input and gets it back. */
     @ParameterizedTest
     @CsvSource({"FIRST, 1000000, false", "SECOND, 1000000, true", "SECOND, 999999, false"})
     void byTheSecondRulesTheFeeIsAShareOfWhatAddressesGain(
@@ -226,7 +226,7 @@ class TransactionRulesTest {
         return SpendProof.sign(CHAIN, bare, owner);
     }
 
-    /** Alice's key beside a signature that is not hers. */
+    /** Pairs Alice's public key with a signature that is not hers. */
     private Transaction forged(Transaction transaction) {
         return transaction.withScripts(index ->
                 new SpendProof(

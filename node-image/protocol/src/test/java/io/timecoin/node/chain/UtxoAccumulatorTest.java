@@ -84,7 +84,7 @@ class UtxoAccumulatorTest {
                 .isThrownBy(() -> UtxoAccumulator.fromBytes(Bytes.EMPTY));
     }
 
-    /** Computed by an independent program; fixed for ever, because certificates sign it. */
+    /** Computed by an independent program. It must never change, because certificates sign it. */
     @Test
     void theDigestOfAKnownSetNeverChanges() {
         assertThat(UtxoAccumulator.EMPTY.apply(created(3)).digest())

@@ -97,7 +97,7 @@ class Ed25519Test {
                 .isEqualTo(canonical);
     }
 
-    /** Some libraries and builds take other encodings too. */
+    /** Some libraries and builds also accept non-canonical encodings. */
     @ParameterizedTest
     @MethodSource("edges")
     void noLibraryIsAskedAboutAnotherEncoding(JsonNode vector) {

@@ -11,7 +11,7 @@ class KeyStreamTest {
 
     private final KeyStream stream = new KeyStream(40);
 
-    /** The first block is test case 14 of the specification of GCM; the rest comes from another program. */
+    /** The first block is test case 14 of the GCM specification; the rest was computed by another program. */
     @Test
     void itIsThatOfAesInCounterMode() {
         ByteBuffer image = ByteBuffer.allocate(40).order(ByteOrder.LITTLE_ENDIAN);

@@ -1,6 +1,6 @@
 package io.timecoin.node.crypto;
 
-/** Real keys that are the same in every run. */
+/** Deterministic Ed25519 keys. */
 public final class TestKeys {
     private TestKeys() {}
 

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A chain with the voters a, b, c and d at first (membership.md, Seats). */
+/** The chain starts with the voters a, b, c and d (membership.md, Seats). */
 class SeatingTest {
     private static final NetworkType NETWORK = NetworkType.TESTNET;
     private static final Signature UNCHECKED = Signature.fromHex("22".repeat(64));
@@ -182,7 +182,7 @@ class SeatingTest {
         assertThat(Utxo.createdBy(coinbase)).hasSize(4);
     }
 
-    /** Without both motions the same masternodes are paid and sign: only the set number differs. */
+    /** Omitting both motions leaves the same masternodes paid and signing; only the set number differs. */
     @Test
     void aProofThatOmitsMotionsIsRefused() {
         commit(join("e"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Answers of nodes of any version (api.md, Status). */
+/** Parses status responses from nodes of any version (api.md, Status). */
 class StatusCodecTest {
     private static final String EXAMPLE =
             """
