@@ -47,17 +47,17 @@ abstract class ConsoleScenarios {
     void everyPageShowsWhatTheStatusSays() {
         try (TestBrowser.Window window = browser.newWindow()) {
             Page page = window.page(address());
-            assertThat(page.locator(".verdict.well")).isVisible();
+            assertThat(page.locator(".verdict.healthy")).isVisible();
             assertShows(page, "#height", () -> chain().height());
             assertShows(page, "#missed", () -> chain().missedSlots());
             assertShows(page, "#version", () -> status().version());
             assertShows(page, "#connections", () -> connections().summary());
-            takePictureOnceWell(page, "overview");
+            takePictureOnceHealthy(page, "overview");
 
             follow(page, "Connections");
             assertThat(page.locator("td[data-pair]")).hasCount(connections().expected());
             assertShows(page, "#established", () -> connections().established());
-            takePictureOnceWell(page, "connections");
+            takePictureOnceHealthy(page, "connections");
 
             NodeStatus.RecentBlock newest =
                     new Node(timenet.rpc(0)).status().orElseThrow().chain().recent().getFirst();
@@ -145,9 +145,9 @@ abstract class ConsoleScenarios {
             RunningCommand upgrade = timenet.start("upgrade", "--image", "time-node:1.2.1");
             assertThat(page.locator(".node.busy").first()).isVisible();
             page.locator("#pause").click();
-            assertThat(page.locator("#go-on")).isVisible();
+            assertThat(page.locator("#resume")).isVisible();
             assertThat(network.desired().orElseThrow().getSpec().rollout().paused()).isTrue();
-            page.locator("#go-on").click();
+            page.locator("#resume").click();
             assertThat(page.locator(".node.good").first()).isVisible();
             assertThat(page.locator(".gates .waits").first()).isVisible();
             takePicture(page, "rollout");
@@ -185,8 +185,8 @@ abstract class ConsoleScenarios {
                 () -> page.locator(place).innerText().equals(String.valueOf(value.get())));
     }
 
-    private static void takePictureOnceWell(Page page, String name) {
-        assertThat(page.locator(".verdict.well")).isVisible();
+    private static void takePictureOnceHealthy(Page page, String name) {
+        assertThat(page.locator(".verdict.healthy")).isVisible();
         takePicture(page, name);
     }
 
