@@ -2,8 +2,14 @@ package io.timecoin.node.wire.codec;
 
 import static io.timecoin.node.wire.codec.ChainJson.BLOCK;
 import static io.timecoin.node.wire.codec.ChainJson.BLOCKS;
+import static io.timecoin.node.wire.codec.JsonField.element;
+import static io.timecoin.node.wire.codec.JsonField.field;
+import static io.timecoin.node.wire.codec.JsonField.optional;
 import static io.timecoin.node.wire.codec.JsonNumbers.U64;
+import static io.timecoin.node.wire.codec.JsonStructs.struct;
 import static io.timecoin.node.wire.codec.JsonTypes.HASH;
+import static io.timecoin.node.wire.codec.JsonVariants.unit;
+import static io.timecoin.node.wire.codec.JsonVariants.variant;
 
 import io.timecoin.node.wire.BlockMessage;
 import io.timecoin.node.wire.BlockMessage.BlockAnnouncement;
@@ -25,68 +31,59 @@ import java.util.List;
 
 /** Defines the JSON encoding of {@link BlockMessage}. */
 final class BlockJson {
+    private static final JsonType<GetBlocks> GET_BLOCKS =
+            struct(
+                    GetBlocks::new,
+                    element(U64, GetBlocks::startHeight),
+                    element(U64, GetBlocks::endHeight));
+
+    private static final JsonType<GetBlockRange> GET_BLOCK_RANGE =
+            struct(
+                    GetBlockRange::new,
+                    field("start_height", U64, GetBlockRange::startHeight),
+                    field("end_height", U64, GetBlockRange::endHeight));
+
+    private static final JsonType<BlockHashResponse> BLOCK_HASH =
+            struct(
+                    BlockHashResponse::new,
+                    field("height", U64, BlockHashResponse::height),
+                    optional("hash", HASH, BlockHashResponse::hash));
+
     static final List<Variant<? extends Message>> KINDS =
             List.of(
-                    JsonVariants.unit(new GetBlockHeight()),
-                    JsonVariants.value(
+                    unit(new GetBlockHeight()),
+                    variant(
                             BlockHeightResponse.class,
                             U64,
                             BlockHeightResponse::new,
                             BlockHeightResponse::height),
-                    JsonVariants.fields(GetBlocks.class, getBlocks()),
-                    JsonVariants.value(
+                    variant(GetBlocks.class, GET_BLOCKS),
+                    variant(
                             BlocksResponse.class,
                             BLOCKS,
                             BlocksResponse::new,
                             BlocksResponse::blocks),
-                    JsonVariants.fields(GetBlockRange.class, getBlockRange()),
-                    JsonVariants.value(
+                    variant(GetBlockRange.class, GET_BLOCK_RANGE),
+                    variant(
                             BlockRangeResponse.class,
                             BLOCKS,
                             BlockRangeResponse::new,
                             BlockRangeResponse::blocks),
-                    JsonVariants.value(
+                    variant(
                             BlockAnnouncement.class,
                             BLOCK,
                             BlockAnnouncement::new,
                             BlockAnnouncement::block),
-                    JsonVariants.value(
-                            BlockRequest.class, U64, BlockRequest::new, BlockRequest::height),
-                    JsonVariants.value(
-                            BlockResponse.class, BLOCK, BlockResponse::new, BlockResponse::block),
-                    JsonVariants.value(
-                            GetBlockHash.class, U64, GetBlockHash::new, GetBlockHash::height),
-                    JsonVariants.fields(BlockHashResponse.class, blockHash()),
-                    JsonVariants.unit(new GetGenesisHash()),
-                    JsonVariants.value(
+                    variant(BlockRequest.class, U64, BlockRequest::new, BlockRequest::height),
+                    variant(BlockResponse.class, BLOCK, BlockResponse::new, BlockResponse::block),
+                    variant(GetBlockHash.class, U64, GetBlockHash::new, GetBlockHash::height),
+                    variant(BlockHashResponse.class, BLOCK_HASH),
+                    unit(new GetGenesisHash()),
+                    variant(
                             GenesisHashResponse.class,
                             HASH,
                             GenesisHashResponse::new,
                             GenesisHashResponse::hash));
 
     private BlockJson() {}
-
-    private static JsonType<GetBlocks> getBlocks() {
-        return JsonStruct.tuple(f -> {
-            var start = f.element(U64, GetBlocks::startHeight);
-            var end = f.element(U64, GetBlocks::endHeight);
-            return row -> new GetBlocks(row.get(start), row.get(end));
-        });
-    }
-
-    private static JsonType<GetBlockRange> getBlockRange() {
-        return JsonStruct.named(f -> {
-            var start = f.required("start_height", U64, GetBlockRange::startHeight);
-            var end = f.required("end_height", U64, GetBlockRange::endHeight);
-            return row -> new GetBlockRange(row.get(start), row.get(end));
-        });
-    }
-
-    private static JsonType<BlockHashResponse> blockHash() {
-        return JsonStruct.named(f -> {
-            var height = f.required("height", U64, BlockHashResponse::height);
-            var hash = f.optional("hash", HASH, BlockHashResponse::hash);
-            return row -> new BlockHashResponse(row.get(height), row.get(hash));
-        });
-    }
 }

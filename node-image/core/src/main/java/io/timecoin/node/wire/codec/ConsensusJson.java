@@ -1,14 +1,21 @@
 package io.timecoin.node.wire.codec;
 
+import static io.timecoin.node.wire.codec.JsonField.element;
+import static io.timecoin.node.wire.codec.JsonField.extra;
+import static io.timecoin.node.wire.codec.JsonField.field;
 import static io.timecoin.node.wire.codec.JsonNumbers.ROUND;
 import static io.timecoin.node.wire.codec.JsonNumbers.U64;
+import static io.timecoin.node.wire.codec.JsonStructs.struct;
 import static io.timecoin.node.wire.codec.JsonTypes.BOOL;
 import static io.timecoin.node.wire.codec.JsonTypes.HASH;
 import static io.timecoin.node.wire.codec.JsonTypes.HASH_HEX;
 import static io.timecoin.node.wire.codec.JsonTypes.list;
 import static io.timecoin.node.wire.codec.JsonTypes.text;
+import static io.timecoin.node.wire.codec.JsonVariants.variant;
 
+import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import io.timecoin.node.wire.ConsensusMessage.BlockProposal;
@@ -26,7 +33,6 @@ import io.timecoin.node.wire.codec.JsonVariants.Variant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Defines the JSON encoding of {@link ConsensusMessage}. */
@@ -39,144 +45,119 @@ final class ConsensusJson {
     private static final JsonType<OptionalInt> OPTIONAL_ROUND =
             JsonTypes.optional(ROUND).map(ConsensusJson::toInt, ConsensusJson::toInteger);
 
-    private static final JsonType<BlockVote> BLOCK_VOTE = blockVote();
+    private static final JsonType<BlockVote> BLOCK_VOTE =
+            struct(
+                    ConsensusJson::vote,
+                    field("block_hash", HASH, BlockVote::blockHash),
+                    field("height", U64, BlockVote::height),
+                    field("voter", MASTERNODE, BlockVote::voter),
+                    field("signature", SIGNATURE, BlockVote::signature),
+                    field("approve", BOOL, BlockVote::approve),
+                    extra("round", ROUND, m -> m.extension().map(VoteExtension::round)),
+                    extra("phase", PHASE, m -> m.extension().map(VoteExtension::phase)),
+                    extra("utxo", HASH_HEX, m -> m.extension().map(VoteExtension::utxo)));
 
     private static final JsonType<CommitSignature> COMMIT_SIGNATURE =
-            JsonStruct.tuple(f -> {
-                var voter = f.element(MASTERNODE, CommitSignature::voter);
-                var signature = f.element(SIGNATURE, CommitSignature::signature);
-                return row -> new CommitSignature(row.get(voter), row.get(signature));
-            });
+            struct(
+                    CommitSignature::new,
+                    element(MASTERNODE, CommitSignature::voter),
+                    element(SIGNATURE, CommitSignature::signature));
 
-    static final JsonType<BlockCommit> BLOCK_COMMIT = blockCommit();
+    static final JsonType<BlockCommit> BLOCK_COMMIT =
+            struct(
+                    ConsensusJson::commit,
+                    field("block_hash", HASH, BlockCommit::blockHash),
+                    field("height", U64, BlockCommit::height),
+                    field(
+                            "signatures",
+                            list(COMMIT_SIGNATURE, WireLimits.MASTERNODES),
+                            BlockCommit::signatures),
+                    extra("round", ROUND, m -> m.extension().map(CommitExtension::round)),
+                    extra("utxo", HASH_HEX, m -> m.extension().map(CommitExtension::utxo)));
 
-    static final JsonType<BlockProposal> BLOCK_PROPOSAL = blockProposal();
+    static final JsonType<BlockProposal> BLOCK_PROPOSAL =
+            struct(
+                    ConsensusJson::proposal,
+                    field("block", ChainJson.BLOCK, BlockProposal::block),
+                    field("proposer", MASTERNODE, BlockProposal::proposer),
+                    field("signature", SIGNATURE, BlockProposal::signature),
+                    field("round", U64, BlockProposal::round),
+                    extra(
+                            "valid_round",
+                            OPTIONAL_ROUND,
+                            m -> m.extension().map(ProposalExtension::validRound)),
+                    extra(
+                            "justification",
+                            list(BLOCK_VOTE, WireLimits.MASTERNODES),
+                            m -> m.extension().map(ProposalExtension::justification)));
+
+    private static final JsonType<ConsensusQuery> QUERY =
+            struct(
+                    ConsensusQuery::new,
+                    field("height", U64, ConsensusQuery::height),
+                    field("block_hash", HASH, ConsensusQuery::blockHash));
+
+    private static final JsonType<ConsensusQueryResponse> QUERY_RESPONSE =
+            struct(
+                    ConsensusQueryResponse::new,
+                    field("agrees", BOOL, ConsensusQueryResponse::agrees),
+                    field("height", U64, ConsensusQueryResponse::height),
+                    field("their_hash", HASH, ConsensusQueryResponse::theirHash));
 
     static final List<Variant<? extends Message>> KINDS =
             List.of(
-                    JsonVariants.fields(ConsensusQuery.class, query()),
-                    JsonVariants.fields(ConsensusQueryResponse.class, queryResponse()),
-                    JsonVariants.fields(BlockProposal.class, BLOCK_PROPOSAL),
-                    JsonVariants.fields(BlockVote.class, BLOCK_VOTE),
-                    JsonVariants.fields(BlockCommit.class, BLOCK_COMMIT));
+                    variant(ConsensusQuery.class, QUERY),
+                    variant(ConsensusQueryResponse.class, QUERY_RESPONSE),
+                    variant(BlockProposal.class, BLOCK_PROPOSAL),
+                    variant(BlockVote.class, BLOCK_VOTE),
+                    variant(BlockCommit.class, BLOCK_COMMIT));
 
     private ConsensusJson() {}
 
-    private static JsonType<ConsensusQuery> query() {
-        return JsonStruct.named(f -> {
-            var height = f.required("height", U64, ConsensusQuery::height);
-            var hash = f.required("block_hash", HASH, ConsensusQuery::blockHash);
-            return row -> new ConsensusQuery(row.get(height), row.get(hash));
-        });
+    private static BlockProposal proposal(
+            Block block,
+            String proposer,
+            Bytes signature,
+            long round,
+            Optional<OptionalInt> validRound,
+            Optional<List<BlockVote>> justification) {
+        requireAllOrNone(validRound, justification);
+        var extension =
+                validRound.map(valid -> new ProposalExtension(valid, justification.orElseThrow()));
+        return new BlockProposal(block, proposer, signature, round, extension);
     }
 
-    private static JsonType<ConsensusQueryResponse> queryResponse() {
-        return JsonStruct.named(f -> {
-            var agrees = f.required("agrees", BOOL, ConsensusQueryResponse::agrees);
-            var height = f.required("height", U64, ConsensusQueryResponse::height);
-            var hash = f.required("their_hash", HASH, ConsensusQueryResponse::theirHash);
-            return row ->
-                    new ConsensusQueryResponse(row.get(agrees), row.get(height), row.get(hash));
-        });
+    private static BlockVote vote(
+            Hash hash,
+            long height,
+            String voter,
+            Bytes signature,
+            boolean approve,
+            Optional<Integer> round,
+            Optional<VotePhase> phase,
+            Optional<Hash> utxo) {
+        requireAllOrNone(round, phase, utxo);
+        var extension =
+                round.map(r -> new VoteExtension(r, phase.orElseThrow(), utxo.orElseThrow()));
+        return new BlockVote(hash, height, voter, signature, approve, extension);
     }
 
-    private static JsonType<BlockProposal> blockProposal() {
-        return JsonStruct.named(f -> {
-            var block = f.required("block", ChainJson.BLOCK, BlockProposal::block);
-            var proposer = f.required("proposer", MASTERNODE, BlockProposal::proposer);
-            var signature = f.required("signature", SIGNATURE, BlockProposal::signature);
-            var round = f.required("round", U64, BlockProposal::round);
-            var validRound =
-                    f.extra(
-                            "valid_round",
-                            OPTIONAL_ROUND,
-                            m -> m.extension().map(ProposalExtension::validRound));
-            var justification =
-                    f.extra(
-                            "justification",
-                            list(BLOCK_VOTE, WireLimits.MASTERNODES),
-                            m -> m.extension().map(ProposalExtension::justification));
-            return row ->
-                    new BlockProposal(
-                            row.get(block),
-                            row.get(proposer),
-                            row.get(signature),
-                            row.get(round),
-                            allOrNone(
-                                    () ->
-                                            new ProposalExtension(
-                                                    row.get(validRound).orElseThrow(),
-                                                    row.get(justification).orElseThrow()),
-                                    row.get(validRound),
-                                    row.get(justification)));
-        });
+    private static BlockCommit commit(
+            Hash hash,
+            long height,
+            List<CommitSignature> signatures,
+            Optional<Integer> round,
+            Optional<Hash> utxo) {
+        requireAllOrNone(round, utxo);
+        var extension = round.map(r -> new CommitExtension(r, utxo.orElseThrow()));
+        return new BlockCommit(hash, height, signatures, extension);
     }
 
-    private static JsonType<BlockVote> blockVote() {
-        return JsonStruct.named(f -> {
-            var hash = f.required("block_hash", HASH, BlockVote::blockHash);
-            var height = f.required("height", U64, BlockVote::height);
-            var voter = f.required("voter", MASTERNODE, BlockVote::voter);
-            var signature = f.required("signature", SIGNATURE, BlockVote::signature);
-            var approve = f.required("approve", BOOL, BlockVote::approve);
-            var round = f.extra("round", ROUND, m -> m.extension().map(VoteExtension::round));
-            var phase = f.extra("phase", PHASE, m -> m.extension().map(VoteExtension::phase));
-            var utxo = f.extra("utxo", HASH_HEX, m -> m.extension().map(VoteExtension::utxo));
-            return row ->
-                    new BlockVote(
-                            row.get(hash),
-                            row.get(height),
-                            row.get(voter),
-                            row.get(signature),
-                            row.get(approve),
-                            allOrNone(
-                                    () ->
-                                            new VoteExtension(
-                                                    row.get(round).orElseThrow(),
-                                                    row.get(phase).orElseThrow(),
-                                                    row.get(utxo).orElseThrow()),
-                                    row.get(round),
-                                    row.get(phase),
-                                    row.get(utxo)));
-        });
-    }
-
-    private static JsonType<BlockCommit> blockCommit() {
-        return JsonStruct.named(f -> {
-            var hash = f.required("block_hash", HASH, BlockCommit::blockHash);
-            var height = f.required("height", U64, BlockCommit::height);
-            var signatures =
-                    f.required(
-                            "signatures",
-                            list(COMMIT_SIGNATURE, WireLimits.MASTERNODES),
-                            BlockCommit::signatures);
-            var round = f.extra("round", ROUND, m -> m.extension().map(CommitExtension::round));
-            var utxo = f.extra("utxo", HASH_HEX, m -> m.extension().map(CommitExtension::utxo));
-            return row ->
-                    new BlockCommit(
-                            row.get(hash),
-                            row.get(height),
-                            row.get(signatures),
-                            allOrNone(
-                                    () ->
-                                            new CommitExtension(
-                                                    row.get(round).orElseThrow(),
-                                                    row.get(utxo).orElseThrow()),
-                                    row.get(round),
-                                    row.get(utxo)));
-        });
-    }
-
-    /** Builds an extension if all its fields are present; rejects a partial one. */
-    private static <E> Optional<E> allOrNone(Supplier<E> extension, Optional<?>... fields) {
+    private static void requireAllOrNone(Optional<?>... fields) {
         long present = Stream.of(fields).filter(Optional::isPresent).count();
-        if (present == 0) {
-            return Optional.empty();
-        }
-        if (present < fields.length) {
+        if (present > 0 && present < fields.length) {
             throw new IllegalArgumentException("the extension lacks a field");
         }
-        return Optional.of(extension.get());
     }
 
     private static OptionalInt toInt(Optional<Integer> value) {

@@ -5,11 +5,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.timecoin.node.wire.WireLimits;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,32 +19,15 @@ import org.jspecify.annotations.Nullable;
 final class JsonStruct<R> implements JsonType<R> {
     private final boolean tuple;
     private final boolean hasExtras;
-    private final List<Field<R>> fields;
-    private final Function<Row, R> maker;
+    private final List<JsonField<R, ?>> fields;
+    private final Function<@Nullable Object[], R> constructor;
 
-    private JsonStruct(boolean tuple, List<Field<R>> fields, Function<Row, R> maker) {
-        this.tuple = tuple;
-        this.hasExtras = fields.stream().anyMatch(Field::extra);
+    /** Use {@link JsonStructs}, which checks the constructor's parameters against the fields. */
+    JsonStruct(List<JsonField<R, ?>> fields, Function<@Nullable Object[], R> constructor) {
+        this.tuple = fields.stream().allMatch(field -> field.name().isEmpty());
+        this.hasExtras = fields.stream().anyMatch(JsonField::extra);
         this.fields = List.copyOf(fields);
-        this.maker = maker;
-    }
-
-    /**
-     * Defines a record with named fields.
-     *
-     * @param declaration declares the fields in wire order and returns the function that builds the record
-     */
-    static <R> JsonType<R> named(Function<Fields<R>, Function<Row, R>> declaration) {
-        Fields<R> fields = new Fields<>();
-        Function<Row, R> maker = declaration.apply(fields);
-        return new JsonStruct<>(false, fields.declared, maker);
-    }
-
-    /** Defines a record with unnamed fields, encoded as an array of exactly that length. */
-    static <R> JsonType<R> tuple(Function<Fields<R>, Function<Row, R>> declaration) {
-        Fields<R> fields = new Fields<>();
-        Function<Row, R> maker = declaration.apply(fields);
-        return new JsonStruct<>(true, fields.declared, maker);
+        this.constructor = constructor;
     }
 
     @Override
@@ -74,7 +54,7 @@ final class JsonStruct<R> implements JsonType<R> {
             }
         }
         try {
-            return maker.apply(new Row(values));
+            return constructor.apply(values);
         } catch (IllegalArgumentException e) {
             throw MessageParseException.badField(in, String.valueOf(e.getMessage()));
         }
@@ -121,8 +101,8 @@ final class JsonStruct<R> implements JsonType<R> {
     public void write(JsonGenerator out, R value) throws IOException {
         if (tuple || (out.canWriteBinaryNatively() && !hasExtras)) {
             out.writeStartArray(value, fields.size());
-            for (Field<R> field : fields) {
-                field.writer().write(out, value);
+            for (JsonField<R, ?> field : fields) {
+                field.write(out, value);
             }
             out.writeEndArray();
         } else {
@@ -132,104 +112,12 @@ final class JsonStruct<R> implements JsonType<R> {
 
     private void writeObject(JsonGenerator out, R value) throws IOException {
         out.writeStartObject();
-        for (Field<R> field : fields) {
-            if (field.isThere().test(value)) {
+        for (JsonField<R, ?> field : fields) {
+            if (field.isPresent().test(value)) {
                 out.writeFieldName(field.name());
-                field.writer().write(out, value);
+                field.write(out, value);
             }
         }
         out.writeEndObject();
-    }
-
-    private interface FieldWriter<R> {
-        void write(JsonGenerator out, R value) throws IOException;
-    }
-
-    /**
-     * The definition of one field.
-     *
-     * @param extra whether it is an extension to protocol v1
-     * @param whenMissing the default value, or null if the field is required
-     * @param isThere whether a record has a value for it
-     * @param writer writes the value without its name
-     */
-    private record Field<R>(
-            String name,
-            boolean extra,
-            JsonType<?> type,
-            @Nullable Object whenMissing,
-            Predicate<R> isThere,
-            FieldWriter<R> writer) {}
-
-    /** The index of a declared field's value in a row. */
-    record Key<T>(int index, JsonType<T> type) {}
-
-    /** Collects field declarations. */
-    static final class Fields<R> {
-        private final List<Field<R>> declared = new ArrayList<>();
-
-        /** Declares a required field. */
-        <T> Key<T> required(String name, JsonType<T> type, Function<R, T> get) {
-            return add(name, type, null, get);
-        }
-
-        /** Declares a protocol v1 field that may be missing or null; an absent value is written as null. */
-        <T> Key<Optional<T>> optional(String name, JsonType<T> type, Function<R, Optional<T>> get) {
-            JsonType<Optional<T>> nullable = JsonTypes.optional(type);
-            return add(name, nullable, Optional.empty(), get);
-        }
-
-        /** Declares an extension field, which reference nodes ignore; it is written only when present. */
-        <T> Key<Optional<T>> extra(String name, JsonType<T> type, Function<R, Optional<T>> get) {
-            JsonType<Optional<T>> present = type.map(Optional::of, Optional::orElseThrow);
-            return add(
-                    new Field<>(
-                            name,
-                            true,
-                            present,
-                            Optional.empty(),
-                            value -> get.apply(value).isPresent(),
-                            (out, value) -> present.write(out, get.apply(value))),
-                    present);
-        }
-
-        /** Declares a tuple element. */
-        <T> Key<T> element(JsonType<T> type, Function<R, T> get) {
-            return add("element " + declared.size(), type, null, get);
-        }
-
-        private <T> Key<T> add(
-                String name, JsonType<T> type, @Nullable Object whenMissing, Function<R, T> get) {
-            return add(
-                    new Field<>(
-                            name,
-                            false,
-                            type,
-                            whenMissing,
-                            _ -> true,
-                            (out, value) -> type.write(out, get.apply(value))),
-                    type);
-        }
-
-        private <T> Key<T> add(Field<R> field, JsonType<T> type) {
-            declared.add(field);
-            return new Key<>(declared.size() - 1, type);
-        }
-    }
-
-    /** The values of one record's fields. */
-    static final class Row {
-        private final @Nullable Object[] values;
-
-        private Row(@Nullable Object[] values) {
-            this.values = values;
-        }
-
-        /** Returns the value that was read for a field. */
-        // A Key<T> is only created together with the field whose JsonType<T> fills its slot.
-        @SuppressWarnings({"unchecked", "NullAway"})
-        <T> T get(Key<T> key) {
-            return (T) values[key.index()];
-        }
     }
 }

@@ -30,13 +30,13 @@ final class JsonVariants<B> implements JsonType<B> {
     @Override
     public B read(JsonParser in) throws IOException {
         if (in.currentToken() == JsonToken.VALUE_STRING) {
-            return variant(in, in.getText()).readBare(in);
+            return lookUp(in, in.getText()).readBare(in);
         }
         if (in.currentToken() != JsonToken.START_OBJECT || in.nextToken() != JsonToken.FIELD_NAME) {
             throw MessageParseException.badField(
                     in, "a name, or an object with one field, is needed here");
         }
-        Variant<? extends B> variant = variant(in, in.currentName());
+        Variant<? extends B> variant = lookUp(in, in.currentName());
         in.nextToken();
         B value = variant.content().read(in);
         if (in.nextToken() != JsonToken.END_OBJECT) {
@@ -55,7 +55,7 @@ final class JsonVariants<B> implements JsonType<B> {
         variant.write(out, value);
     }
 
-    private Variant<? extends B> variant(JsonParser in, String name) {
+    private Variant<? extends B> lookUp(JsonParser in, String name) {
         Variant<? extends B> variant = variants.get(name);
         if (variant == null) {
             throw MessageParseException.at(in, whenUnknown, "unknown name " + shortened(name));
@@ -102,13 +102,13 @@ final class JsonVariants<B> implements JsonType<B> {
     }
 
     /** A record with one unnamed value. */
-    static <V, T> Variant<V> value(
+    static <V, T> Variant<V> variant(
             Class<V> type, JsonType<T> content, Function<T, V> make, Function<V, T> get) {
-        return new Variant<>(type, Optional.empty(), content.map(make, get));
+        return variant(type, content.map(make, get));
     }
 
     /** A record with several fields. */
-    static <V> Variant<V> fields(Class<V> type, JsonType<V> content) {
+    static <V> Variant<V> variant(Class<V> type, JsonType<V> content) {
         return new Variant<>(type, Optional.empty(), content);
     }
 

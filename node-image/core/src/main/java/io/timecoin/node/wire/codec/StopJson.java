@@ -1,10 +1,14 @@
 package io.timecoin.node.wire.codec;
 
+import static io.timecoin.node.wire.codec.JsonField.field;
 import static io.timecoin.node.wire.codec.JsonNumbers.U32;
 import static io.timecoin.node.wire.codec.JsonNumbers.U64;
+import static io.timecoin.node.wire.codec.JsonStructs.struct;
 import static io.timecoin.node.wire.codec.JsonTypes.BOOL;
 import static io.timecoin.node.wire.codec.JsonTypes.MEMBER_KEY_HEX;
 import static io.timecoin.node.wire.codec.JsonTypes.list;
+import static io.timecoin.node.wire.codec.JsonVariants.unit;
+import static io.timecoin.node.wire.codec.JsonVariants.variant;
 
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.StopMessage;
@@ -18,35 +22,27 @@ import java.util.List;
 
 /** Defines the JSON encoding of {@link StopMessage}. */
 final class StopJson {
+    private static final JsonType<AskToStop> ASK_TO_STOP =
+            struct(
+                    AskToStop::new,
+                    field("number", U64, AskToStop::number),
+                    field("staying", U32, AskToStop::staying),
+                    field("lacking", U32, AskToStop::lacking));
+
+    private static final JsonType<StopAnswer> STOP_ANSWER =
+            struct(
+                    StopAnswer::new,
+                    field("number", U64, StopAnswer::number),
+                    field("agrees", BOOL, StopAnswer::agrees),
+                    field("stays", BOOL, StopAnswer::stays),
+                    field("gone", list(MEMBER_KEY_HEX, WireLimits.MASTERNODES), StopAnswer::gone));
+
     static final List<Variant<? extends Message>> KINDS =
             List.of(
-                    JsonVariants.fields(AskToStop.class, askToStop()),
-                    JsonVariants.fields(StopAnswer.class, stopAnswer()),
-                    JsonVariants.value(
-                            StopWithdrawn.class, U64, StopWithdrawn::new, StopWithdrawn::number),
-                    JsonVariants.unit(new Goodbye()));
+                    variant(AskToStop.class, ASK_TO_STOP),
+                    variant(StopAnswer.class, STOP_ANSWER),
+                    variant(StopWithdrawn.class, U64, StopWithdrawn::new, StopWithdrawn::number),
+                    unit(new Goodbye()));
 
     private StopJson() {}
-
-    private static JsonType<AskToStop> askToStop() {
-        return JsonStruct.named(f -> {
-            var number = f.required("number", U64, AskToStop::number);
-            var staying = f.required("staying", U32, AskToStop::staying);
-            var lacking = f.required("lacking", U32, AskToStop::lacking);
-            return row -> new AskToStop(row.get(number), row.get(staying), row.get(lacking));
-        });
-    }
-
-    private static JsonType<StopAnswer> stopAnswer() {
-        return JsonStruct.named(f -> {
-            var number = f.required("number", U64, StopAnswer::number);
-            var agrees = f.required("agrees", BOOL, StopAnswer::agrees);
-            var stays = f.required("stays", BOOL, StopAnswer::stays);
-            var gone =
-                    f.required(
-                            "gone", list(MEMBER_KEY_HEX, WireLimits.MASTERNODES), StopAnswer::gone);
-            return row ->
-                    new StopAnswer(row.get(number), row.get(agrees), row.get(stays), row.get(gone));
-        });
-    }
 }
