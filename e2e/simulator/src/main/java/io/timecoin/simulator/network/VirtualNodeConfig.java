@@ -25,10 +25,18 @@ import java.util.stream.Stream;
 
 /** Holds the software version and settings of a simulated node. A change takes effect at its next start. */
 public final class VirtualNodeConfig {
+    private static final PeerSettings MAINNET = PeerSettings.defaults();
+
     private static final PeerSettings TEST_NETWORK =
-            PeerSettings.defaults()
-                    .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(2))
-                    .withDirectionGrace(Duration.ofSeconds(1));
+            new PeerSettings(
+                    MAINNET.handshakeTimeout(),
+                    Duration.ofSeconds(1),
+                    new PeerSettings.Backoff(Duration.ofMillis(250), Duration.ofSeconds(2)),
+                    MAINNET.pings(),
+                    MAINNET.slots(),
+                    MAINNET.candidates(),
+                    MAINNET.bans(),
+                    MAINNET.encryption());
 
     private record Counting(SignatureVerifier keys, Runnable counter) implements SignatureVerifier {
         @Override

@@ -8,6 +8,7 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeerSettingsBuilder;
 import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
@@ -29,7 +30,9 @@ class FlappingTest {
 
     private final Actors actors = new Actors();
     private final PeerSettings quick =
-            PeerSettings.defaults().withBackoff(Duration.ofMillis(250), Duration.ofSeconds(2));
+            new PeerSettingsBuilder()
+                    .backoff(Duration.ofMillis(250), Duration.ofSeconds(2))
+                    .build();
     private final RunningTable table = actors.table(actors.lowest, quick, actors.ids());
 
     @Test

@@ -9,6 +9,7 @@ import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerReport;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.peers.api.PeerSettings.Slots;
+import io.timecoin.node.peers.api.PeerSettingsBuilder;
 import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.LineFault;
 import java.time.Duration;
@@ -209,6 +210,6 @@ class InboundPolicyTest {
     }
 
     private static PeerSettings settings(Slots slots) {
-        return PeerSettings.defaults().withSlots(slots);
+        return new PeerSettingsBuilder().slots(slots).build();
     }
 }

@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeerSettingsBuilder;
 import io.timecoin.node.peers.api.PeersSnapshot;
 import io.timecoin.node.peers.api.PeersSnapshot.PeerCounters;
 import java.time.Duration;
@@ -47,7 +48,9 @@ class PeerMeshSimulationTest {
     @MethodSource("seeds")
     void everyoneDiallingEveryoneAtOnceLeavesOneConnectionForEachPairWithoutAGap(long seed) {
         PeerSimulation simulation =
-                simulation(seed, PeerSettings.defaults().withDirectionGrace(Duration.ofNanos(1)));
+                simulation(
+                        seed,
+                        new PeerSettingsBuilder().directionGrace(Duration.ofNanos(1)).build());
 
         simulation.startAll(Duration.ofNanos(1));
         simulation.run(TIME_TO_HEAL);
@@ -61,7 +64,8 @@ class PeerMeshSimulationTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void ofTwoConnectionsTheOneThatTheLowerIdDialledStays(long seed) {
-        PeerSettings settings = PeerSettings.defaults().withDirectionGrace(Duration.ofNanos(1));
+        PeerSettings settings =
+                new PeerSettingsBuilder().directionGrace(Duration.ofNanos(1)).build();
         PeerSimulation simulation = new PeerSimulation(seed, 3, settings, LATENCY);
 
         simulation.startAll(Duration.ofNanos(1));
@@ -78,9 +82,10 @@ class PeerMeshSimulationTest {
         PeerSimulation simulation =
                 simulation(
                         seed,
-                        PeerSettings.defaults()
-                                .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(80))
-                                .withDirectionGrace(Duration.ofMillis(200)));
+                        new PeerSettingsBuilder()
+                                .backoff(Duration.ofMillis(250), Duration.ofSeconds(80))
+                                .directionGrace(Duration.ofMillis(200))
+                                .build());
         simulation.startAll(Duration.ofSeconds(2));
 
         for (int i = 0; i < 60; i++) {
@@ -99,9 +104,10 @@ class PeerMeshSimulationTest {
         PeerSimulation simulation =
                 simulation(
                         seed,
-                        PeerSettings.defaults()
-                                .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(80))
-                                .withEncryption(Encryption.PREFERRED));
+                        new PeerSettingsBuilder()
+                                .backoff(Duration.ofMillis(250), Duration.ofSeconds(80))
+                                .encryption(Encryption.PREFERRED)
+                                .build());
         simulation.startAll(Duration.ofSeconds(2));
 
         for (int i = 0; i < 30; i++) {

@@ -16,6 +16,7 @@ import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeerSettingsBuilder;
 import io.timecoin.node.peers.api.PeersSnapshot;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.Encoding;
@@ -221,10 +222,11 @@ class EncryptedSocketsTest {
 
     private TableNode node(int index, Encryption encryption) throws IOException {
         PeerSettings settings =
-                PeerSettings.defaults()
-                        .withBackoff(Duration.ofMillis(50), Duration.ofSeconds(1))
-                        .withDirectionGrace(TableNode.LIMIT)
-                        .withEncryption(encryption);
+                new PeerSettingsBuilder()
+                        .backoff(Duration.ofMillis(50), Duration.ofSeconds(1))
+                        .directionGrace(TableNode.LIMIT)
+                        .encryption(encryption)
+                        .build();
         List<NodeId> members = IntStream.range(0, MEMBERS).mapToObj(i -> local(i).id()).toList();
         TableNode node = new TableNode(settings, local(index), ed25519, members);
         open.add(node);

@@ -11,6 +11,7 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerSettings;
+import io.timecoin.node.peers.api.PeerSettingsBuilder;
 import io.timecoin.node.peers.api.PeersSnapshot;
 import io.timecoin.node.peers.api.PeersSnapshot.PeerCounters;
 import io.timecoin.node.wire.Capability;
@@ -41,7 +42,7 @@ class PeersOverSocketsTest {
 
     @Test
     void fourNodesHaveSixConnectionsAndAnswerEachOthersPings() throws Exception {
-        start(4, fastSettings().withDirectionGrace(TableNode.LIMIT));
+        start(4, fastSettings(TableNode.LIMIT));
 
         connectAll();
 
@@ -61,7 +62,7 @@ class PeersOverSocketsTest {
 
     @Test
     void nodesThatAllDialAtOnceLoseNoConnection() throws Exception {
-        start(4, fastSettings().withDirectionGrace(Duration.ofNanos(1)));
+        start(4, fastSettings(Duration.ofNanos(1)));
 
         connectAll();
 
@@ -159,10 +160,15 @@ class PeersOverSocketsTest {
     }
 
     private static PeerSettings fastSettings() {
-        return PeerSettings.defaults()
-                .withBackoff(Duration.ofMillis(50), Duration.ofSeconds(1))
-                .withDirectionGrace(Duration.ofMillis(500))
-                .withPingInterval(Duration.ofSeconds(10));
+        return fastSettings(Duration.ofMillis(500));
+    }
+
+    private static PeerSettings fastSettings(Duration directionGrace) {
+        return new PeerSettingsBuilder()
+                .backoff(Duration.ofMillis(50), Duration.ofSeconds(1))
+                .directionGrace(directionGrace)
+                .pingInterval(Duration.ofSeconds(10))
+                .build();
     }
 
     private static boolean isComplete(PeersSnapshot snapshot, int peers) {

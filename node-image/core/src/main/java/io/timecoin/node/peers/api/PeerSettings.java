@@ -3,7 +3,7 @@ package io.timecoin.node.peers.api;
 import java.time.Duration;
 
 /**
- * The limits and timeouts of the peer table. Build them with {@link #defaults()} and the {@code with…} methods.
+ * The limits and timeouts of the peer table.
  *
  * @param handshakeTimeout from opening a connection to completing its handshake (protocol.md, Reference nodes)
  * @param directionGrace how long the node with the higher id waits for the other to dial
@@ -80,56 +80,5 @@ public record PeerSettings(
                 new Candidates(1_000, 8, Duration.ofSeconds(30)),
                 new Bans(5, Duration.ofHours(1), Duration.ofMinutes(5)),
                 Encryption.OFF);
-    }
-
-    /** Returns a copy with this dial backoff; test networks start at 250 ms. */
-    public PeerSettings withBackoff(Duration initial, Duration max) {
-        return new PeerSettings(
-                handshakeTimeout,
-                directionGrace,
-                new Backoff(initial, max),
-                pings,
-                slots,
-                candidates,
-                bans,
-                encryption);
-    }
-
-    /** Returns a copy with this grace period for the node with the higher id. */
-    public PeerSettings withDirectionGrace(Duration grace) {
-        return new PeerSettings(
-                handshakeTimeout, grace, backoff, pings, slots, candidates, bans, encryption);
-    }
-
-    /** Returns a copy with this ping interval. */
-    public PeerSettings withPingInterval(Duration interval) {
-        return new PeerSettings(
-                handshakeTimeout,
-                directionGrace,
-                backoff,
-                new Pings(interval, pings.maxMissed()),
-                slots,
-                candidates,
-                bans,
-                encryption);
-    }
-
-    /** Returns a copy with these inbound connection limits. */
-    public PeerSettings withSlots(Slots other) {
-        return new PeerSettings(
-                handshakeTimeout,
-                directionGrace,
-                backoff,
-                pings,
-                other,
-                candidates,
-                bans,
-                encryption);
-    }
-
-    /** Returns a copy with this encryption policy. */
-    public PeerSettings withEncryption(Encryption other) {
-        return new PeerSettings(
-                handshakeTimeout, directionGrace, backoff, pings, slots, candidates, bans, other);
     }
 }

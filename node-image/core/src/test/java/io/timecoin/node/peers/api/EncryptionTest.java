@@ -65,7 +65,8 @@ class EncryptionTest {
     }
 
     private RunningTable table(LocalNode node, Encryption encryption) {
-        return actors.table(node, PeerSettings.defaults().withEncryption(encryption), actors.ids());
+        return actors.table(
+                node, new PeerSettingsBuilder().encryption(encryption).build(), actors.ids());
     }
 
     @ParameterizedTest
