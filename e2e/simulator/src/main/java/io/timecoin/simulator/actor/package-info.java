@@ -1,4 +1,4 @@
-/** Simulates the parties that act on a network: coin owners, masternode owners, the operator and attackers. */
+/** Simulates the parties that act on a network: coin owners, masternode owners and the operator. */
 @NullMarked
 package io.timecoin.simulator.actor;
 

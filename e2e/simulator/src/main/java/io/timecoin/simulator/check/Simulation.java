@@ -147,6 +147,11 @@ public final class Simulation {
         return Duration.between(start, network.now());
     }
 
+    /** Runs until every running node has the block whose slot opened last. */
+    public void awaitSchedule(VirtualNetwork network, Duration limit, String sentence) {
+        within(network, limit, () -> network.reached(network.due()), sentence);
+    }
+
     public void require(boolean holds, String sentence) {
         if (!holds) {
             throw new Violation(sentence);

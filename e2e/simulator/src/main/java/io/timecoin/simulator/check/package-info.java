@@ -1,4 +1,4 @@
-/** Runs a simulation under invariant checks, and traces or hashes its effects. */
+/** Runs a simulation under invariant checks, and traces its effects. */
 @NullMarked
 package io.timecoin.simulator.check;
 

@@ -163,8 +163,13 @@ public final class VirtualNetwork {
 
     /** The masternode that leads round 0 of the height above the highest head. */
     public VirtualNode nextLeader() {
+        return leader(0);
+    }
+
+    /** The same for any round. */
+    public VirtualNode leader(int round) {
         var head = highest().disk().head();
-        Member leader = members().leader(head.hash(), head.height() + 1, 0);
+        Member leader = members().leader(head.hash(), head.height() + 1, round);
         return nodes.stream()
                 .filter(node -> node.signer().publicKey().equals(leader.publicKey()))
                 .findFirst()

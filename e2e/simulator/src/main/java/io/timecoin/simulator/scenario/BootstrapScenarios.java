@@ -20,17 +20,16 @@ final class BootstrapScenarios {
 
     /** A node syncs through its trusted block, and refuses to follow a chain that lacks that block. */
     static void trustedHeight(Simulation simulation) {
-        VirtualNetwork network = withHistory(simulation);
+        VirtualNetwork network = withHistory(simulation, HEIGHTS);
         VirtualNode late = network.node(3);
         late.config().configure(trusting(network.node(0), 200, 200));
         network.start(late);
-        simulation.within(
+        simulation.awaitSchedule(
                 network,
                 Duration.ofSeconds(10),
-                () -> network.reached(network.due()),
                 "a node that trusts the network's block is on schedule");
 
-        VirtualNetwork foreign = withHistory(simulation);
+        VirtualNetwork foreign = withHistory(simulation, HEIGHTS);
         VirtualNode wary = foreign.node(3);
         wary.config().configure(trusting(foreign.node(0), 200, 199));
         wary.exemptFromLiveness();
@@ -48,17 +47,14 @@ final class BootstrapScenarios {
 
     /** A node follows the chain at once and backfills meanwhile, although one peer is pruned and another lies. */
     static void backfill(Simulation simulation) {
-        VirtualNetwork network = withHistory(simulation);
+        VirtualNetwork network = withHistory(simulation, HEIGHTS);
         simulation.corrupt(network, network.node(0));
         prune(network, network.node(1));
         VirtualNode late = network.node(3);
         late.disk().restore(network.node(1).disk());
         network.start(late);
-        simulation.within(
-                network,
-                Duration.ofSeconds(10),
-                () -> network.reached(network.due()),
-                "a node with a copy is on schedule");
+        simulation.awaitSchedule(
+                network, Duration.ofSeconds(10), "a node with a copy is on schedule");
         simulation.within(
                 network,
                 Duration.ofMinutes(2),
@@ -73,7 +69,7 @@ final class BootstrapScenarios {
 
     /** All nodes have pruned, so a node that cannot backfill continues without the old blocks. */
     static void backfillWithAllPruned(Simulation simulation) {
-        VirtualNetwork network = withHistory(simulation);
+        VirtualNetwork network = withHistory(simulation, HEIGHTS);
         network.up().forEach(node -> prune(network, node));
         VirtualNode late = network.node(3);
         late.disk().restore(network.node(0).disk());
@@ -87,7 +83,7 @@ final class BootstrapScenarios {
 
     /** A node that keeps few blocks backfills no more than that. */
     static void limitedBackfill(Simulation simulation) {
-        VirtualNetwork network = withHistory(simulation);
+        VirtualNetwork network = withHistory(simulation, HEIGHTS);
         VirtualNode late = network.node(3);
         late.disk().restore(network.node(0).disk());
         prune(network, late);
@@ -108,10 +104,10 @@ final class BootstrapScenarios {
         }
     }
 
-    /** Starts three of four nodes with a few hundred pregenerated blocks. */
-    private static VirtualNetwork withHistory(Simulation simulation) {
+    /** Starts three of four nodes with this many pregenerated blocks. */
+    static VirtualNetwork withHistory(Simulation simulation, int heights) {
         VirtualNetwork network = simulation.network(4);
-        network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(HEIGHTS));
+        network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(heights));
         List<VirtualNode> present = network.nodes().subList(0, 3);
         ChainGenerator.write(network, present, network.due());
         present.forEach(network::start);

@@ -17,10 +17,9 @@ final class ByzantineScenarios {
         simulation.corrupt(network, network.node(simulation.random().nextInt(4)));
         network.startAll();
         network.run(Duration.ofSeconds(60));
-        simulation.within(
+        simulation.awaitSchedule(
                 network,
                 Duration.ofSeconds(5),
-                () -> network.reached(network.due()),
                 "the chain is on schedule despite an equivocating leader");
     }
 
@@ -32,11 +31,8 @@ final class ByzantineScenarios {
         network.nodes().subList(0, 3).forEach(network::start);
         network.run(Duration.ofSeconds(3));
         network.start(network.node(3));
-        simulation.within(
-                network,
-                Duration.ofSeconds(30),
-                () -> network.reached(network.due()),
-                "a node fetches blocks though a peer lies");
+        simulation.awaitSchedule(
+                network, Duration.ofSeconds(30), "a node fetches blocks though a peer lies");
     }
 
     static void duplicateKey(Simulation simulation) {
@@ -54,10 +50,7 @@ final class ByzantineScenarios {
             }
         }
         second.crash();
-        simulation.within(
-                network,
-                Duration.ofSeconds(10),
-                () -> network.reached(network.due()),
-                "all are on schedule without the second process");
+        simulation.awaitSchedule(
+                network, Duration.ofSeconds(10), "all are on schedule without the second process");
     }
 }

@@ -38,7 +38,7 @@ enum HaltScenario {
         VirtualOperator operator = new VirtualOperator(network);
         RolloutCoreScenarios.complete(simulation, network, operator, RolloutCoreScenarios.CURRENT);
         simulation.require(
-                isTrue(operator, "BlocksAdvancing") && isTrue(operator, "PaymentsFinal"),
+                operator.isTrue("BlocksAdvancing") && operator.isTrue("PaymentsFinal"),
                 "a healthy network is reported as stopped: " + operator.status().conditions());
 
         inject(network);
@@ -49,7 +49,7 @@ enum HaltScenario {
         network.run(REPORT_DEADLINE);
         boolean isFinal = isCertified(network, payment.txid());
         simulation.require(
-                isFinal || !isTrue(operator, "PaymentsFinal"),
+                isFinal || !operator.isTrue("PaymentsFinal"),
                 this + ": a payment does not become final, and PaymentsFinal is true");
         network.run(interval);
         boolean blocksCome =
@@ -58,7 +58,7 @@ enum HaltScenario {
                         .plus(REPORT_DEADLINE)
                         .isAfter(network.now());
         simulation.require(
-                blocksCome == isTrue(operator, "BlocksAdvancing"),
+                blocksCome == operator.isTrue("BlocksAdvancing"),
                 "%s: height %d of %d, but %s"
                         .formatted(
                                 this,
@@ -88,9 +88,5 @@ enum HaltScenario {
                 .map(VirtualNode::disk)
                 .anyMatch(disk ->
                         disk.certified().contains(txid) || disk.transactions().contains(txid));
-    }
-
-    private static boolean isTrue(VirtualOperator operator, String condition) {
-        return operator.condition(condition).getStatus().equals("True");
     }
 }

@@ -41,11 +41,8 @@ public final class InfrastructureScenarios {
         }
         full.cancelCrash();
         network.startAll();
-        simulation.within(
-                network,
-                Duration.ofSeconds(8),
-                () -> network.reached(network.due()),
-                full + " has space again and is back");
+        simulation.awaitSchedule(
+                network, Duration.ofSeconds(8), full + " has space again and is back");
     }
 
     static void minorityPartition(Simulation simulation) {
@@ -58,11 +55,8 @@ public final class InfrastructureScenarios {
             simulation.require(lonely.height() <= alone + 1, lonely + " decides alone");
             simulation.require(network.height() >= network.due() - 1, "three of four are held up");
             network.heal();
-            simulation.within(
-                    network,
-                    Duration.ofSeconds(8),
-                    () -> network.reached(network.due()),
-                    lonely + " is back after " + length);
+            simulation.awaitSchedule(
+                    network, Duration.ofSeconds(8), lonely + " is back after " + length);
         }
     }
 
@@ -74,11 +68,7 @@ public final class InfrastructureScenarios {
             network.run(Duration.ofSeconds(simulation.random().nextInt(10, 60)));
             simulation.require(network.height() <= before + 1, "a half decides alone");
             network.heal();
-            simulation.within(
-                    network,
-                    Duration.ofSeconds(20),
-                    () -> network.reached(network.due()),
-                    "all are on schedule");
+            simulation.awaitSchedule(network, Duration.ofSeconds(20), "all are on schedule");
         }
     }
 
@@ -101,11 +91,7 @@ public final class InfrastructureScenarios {
                     network.up().stream().allMatch(node -> node.status().readiness().ready()),
                     "a node that reaches the others through a relay is not ready");
             network.start(third);
-            simulation.within(
-                    network,
-                    Duration.ofSeconds(8),
-                    () -> network.reached(network.due()),
-                    third + " is back");
+            simulation.awaitSchedule(network, Duration.ofSeconds(8), third + " is back");
         }
     }
 
@@ -145,11 +131,7 @@ public final class InfrastructureScenarios {
             simulation.require(
                     network.height() >= network.due() - 2, "a wrong clock and a crash stop all");
             network.start(right);
-            simulation.within(
-                    network,
-                    Duration.ofSeconds(4),
-                    () -> network.reached(network.due()),
-                    right + " is back");
+            simulation.awaitSchedule(network, Duration.ofSeconds(4), right + " is back");
         }
     }
 
@@ -161,10 +143,9 @@ public final class InfrastructureScenarios {
         network.startAll();
         network.run(Duration.ofSeconds(simulation.random().nextInt(5, 60)));
         slow.forEach(node -> node.skewClock(Duration.ZERO));
-        simulation.within(
+        simulation.awaitSchedule(
                 network,
                 Duration.ofSeconds(20),
-                () -> network.reached(network.due()),
                 "all are on schedule after the clocks were corrected");
     }
 }

@@ -51,8 +51,7 @@ public final class MembershipScenarios {
         crashAndRestart(simulation, network, network.node(simulation.random().nextInt(6)));
         leave(simulation, network, registrar, simulation.random().nextBoolean() ? fifth : sixth);
         leave(simulation, network, registrar, network.node(4));
-        simulation.within(
-                network, SYNC_TIMEOUT, () -> network.reached(network.due()), "all are on schedule");
+        simulation.awaitSchedule(network, SYNC_TIMEOUT, "all are on schedule");
         spender.stop();
         PaymentScenarios.settle(simulation, network, spender);
     }
@@ -101,8 +100,7 @@ public final class MembershipScenarios {
         node.crash();
         network.run(Duration.ofMillis(simulation.random().nextInt(1, 3_000)));
         network.start(node);
-        simulation.within(
-                network, SYNC_TIMEOUT, () -> network.reached(network.due()), node + " is back");
+        simulation.awaitSchedule(network, SYNC_TIMEOUT, node + " is back");
     }
 
     /** Masternodes join and leave, one at a time, amid random faults and double spends. */

@@ -77,8 +77,7 @@ public final class OutageScenarios {
         VirtualNetwork network = simulation.network(4);
         network.run(Duration.ofSeconds(200));
         network.startAll();
-        simulation.within(
-                network, TIMEOUT, () -> network.reached(network.due()), "all are on schedule");
+        simulation.awaitSchedule(network, TIMEOUT, "all are on schedule");
     }
 
     static void someAheadSomeBehind(Simulation simulation) {
@@ -90,8 +89,7 @@ public final class OutageScenarios {
         network.crashAll();
         network.run(Duration.ofSeconds(30));
         network.startAll();
-        simulation.within(
-                network, TIMEOUT, () -> network.reached(network.due()), "all are on schedule");
+        simulation.awaitSchedule(network, TIMEOUT, "all are on schedule");
     }
 
     static void leaderSilent(Simulation simulation) {
@@ -134,8 +132,7 @@ public final class OutageScenarios {
         network.run(Duration.ofSeconds(60));
         simulation.require(network.height() <= stopped + 1, "two of four decide alone");
         network.startAll();
-        simulation.within(
-                network, TIMEOUT, () -> network.reached(network.due()), "all are on schedule");
+        simulation.awaitSchedule(network, TIMEOUT, "all are on schedule");
     }
 
     static void majorityRestart(Simulation simulation) {
@@ -159,10 +156,9 @@ public final class OutageScenarios {
         network.crashAll();
         network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(OUTAGE_HEIGHTS));
         network.startAll();
-        simulation.within(
+        simulation.awaitSchedule(
                 network,
                 TIMEOUT.plusSeconds(OUTAGE_HEIGHTS / CATCH_UP_RATE),
-                () -> network.reached(network.due()),
                 "all are on schedule");
     }
 
@@ -173,11 +169,7 @@ public final class OutageScenarios {
             network.run(Duration.ofMillis(simulation.random().nextInt(100, 5_000)));
             node.config().runVersion("1.1.0");
             network.start(node);
-            simulation.within(
-                    network,
-                    Duration.ofSeconds(4),
-                    () -> network.reached(network.due()),
-                    node + " is back");
+            simulation.awaitSchedule(network, Duration.ofSeconds(4), node + " is back");
             network.run(Duration.ofSeconds(4));
         }
     }

@@ -2,11 +2,9 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
-import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.node.core.event.NodeEvent;
-import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.recovery.RecoveryAnswer;
 import io.timecoin.node.recovery.RecoveryRequest;
@@ -53,10 +51,10 @@ final class QuorumLossScenarios {
         VirtualNetwork network =
                 running(simulation, 4, AdmissionRule.CLOSED, Treasury.allocations());
         long height = network.height() + 1;
-        VirtualNode early = leader(network, 2);
-        VirtualNode late = leader(network, 0);
-        VirtualNode commits = leader(network, 1);
-        VirtualNode unaware = leader(network, 3);
+        VirtualNode early = network.leader(2);
+        VirtualNode late = network.leader(0);
+        VirtualNode commits = network.leader(1);
+        VirtualNode unaware = network.leader(3);
         network.conditions()
                 .drop((from, to, message) ->
                         switch (message) {
@@ -229,15 +227,6 @@ final class QuorumLossScenarios {
         simulation.require(
                 node.height() < plan.id().height(),
                 "a node follows a record that it has not accepted");
-    }
-
-    private static VirtualNode leader(VirtualNetwork network, int round) {
-        ChainState head = network.highest().disk().head();
-        NodeId leader = network.members().leader(head.hash(), head.height() + 1, round).nodeId();
-        return network.nodes().stream()
-                .filter(node -> node.id().equals(leader))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static ConsensusRecord.Lock lock(VirtualNode node) {

@@ -59,11 +59,8 @@ public final class RandomFaultScenarios {
         repair(network);
         long next = network.height() + 2;
         simulation.within(network, RECOVERY_TIMEOUT, () -> network.reached(next), "blocks resume");
-        simulation.within(
-                network,
-                RECOVERY_TIMEOUT.plusSeconds(network.due() - next),
-                () -> network.reached(network.due()),
-                "all are on schedule");
+        simulation.awaitSchedule(
+                network, RECOVERY_TIMEOUT.plusSeconds(network.due() - next), "all are on schedule");
     }
 
     private static void injectFault(Random random, VirtualNetwork network) {

@@ -2,7 +2,6 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.consensus.ConsensusRecord;
 import io.timecoin.simulator.check.Simulation;
-import io.timecoin.simulator.network.ChainGenerator;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
@@ -16,19 +15,13 @@ final class ResyncScenarios {
     private ResyncScenarios() {}
 
     static void returnAfter(Simulation simulation, int blocksMissed) {
-        VirtualNetwork network = simulation.network(4);
-        network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(blocksMissed));
-        List<VirtualNode> present = network.nodes().subList(0, 3);
-        ChainGenerator.write(network, present, network.due());
-        present.forEach(network::start);
-        network.run(Duration.ofSeconds(5));
+        VirtualNetwork network = BootstrapScenarios.withHistory(simulation, blocksMissed);
 
         VirtualNode late = network.node(3);
         network.start(late);
-        simulation.within(
+        simulation.awaitSchedule(
                 network,
                 Duration.ofSeconds(5),
-                () -> network.reached(network.due()),
                 "a node that missed " + blocksMissed + " blocks is back");
     }
 
@@ -53,11 +46,7 @@ final class ResyncScenarios {
                 network.run(Duration.ofMillis(simulation.random().nextInt(1_500)));
                 network.start(node);
             }
-            simulation.within(
-                    network,
-                    Duration.ofSeconds(20),
-                    () -> network.reached(network.due()),
-                    "all are on schedule");
+            simulation.awaitSchedule(network, Duration.ofSeconds(20), "all are on schedule");
             simulation.within(
                     network,
                     Duration.ofSeconds(20),
@@ -81,11 +70,7 @@ final class ResyncScenarios {
                 victim.disk().record().equals(signed), victim + " loses its signing state");
 
         network.startAll();
-        simulation.within(
-                network,
-                Duration.ofSeconds(20),
-                () -> network.reached(network.due()),
-                "all are on schedule");
+        simulation.awaitSchedule(network, Duration.ofSeconds(20), "all are on schedule");
         network.run(Duration.ofSeconds(4));
         simulation.require(!victim.disk().record().equals(signed), victim + " does not sign again");
     }
