@@ -59,14 +59,10 @@ public final class VirtualLinks {
     }
 
     void dial(VirtualNode from, PeerAddress address, Optional<VirtualNode> to) {
-        int life = from.incarnation();
         boolean separated = to.filter(node -> conditions.arePartitioned(from, node)).isPresent();
-        time.after(
+        from.afterUnlessCrashed(
                 separated ? DIAL_TIMEOUT : conditions.nextLatency(),
                 () -> {
-                    if (from.incarnation() != life) {
-                        return;
-                    }
                     if (!separated && to.filter(VirtualNode::isUp).isPresent()) {
                         open(from, to.get(), address);
                     } else {
@@ -129,14 +125,8 @@ public final class VirtualLinks {
                             closed(link.there, link.other, reason);
                         }
                     });
-            int life = link.here.incarnation();
-            time.after(
-                    Duration.ZERO,
-                    () -> {
-                        if (link.here.incarnation() == life) {
-                            closed(link.here, connection, reason);
-                        }
-                    });
+            link.here.afterUnlessCrashed(
+                    Duration.ZERO, () -> closed(link.here, connection, reason));
         }
     }
 

@@ -97,7 +97,7 @@ public final class VirtualNetwork {
     public VirtualNode add(Signer signer) {
         int number = added++;
         PeerAddress address = new PeerAddress("node-" + number, FIRST_PORT + number);
-        VirtualNode node = new VirtualNode(this, genesis, signer, keys, address);
+        VirtualNode node = new VirtualNode(this, signer, address);
         nodes.add(node);
         return node;
     }

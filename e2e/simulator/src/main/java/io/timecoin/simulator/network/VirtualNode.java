@@ -2,7 +2,6 @@ package io.timecoin.simulator.network;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.core.NodeCore;
 import io.timecoin.node.core.event.NodeAction;
 import io.timecoin.node.core.event.NodeEffect;
@@ -41,9 +40,7 @@ public final class VirtualNode {
     private static final Duration STOP_GRACE = Duration.ofMinutes(10);
 
     private final VirtualNetwork network;
-    private final Genesis genesis;
     private final Signer signer;
-    private final SignatureVerifier verifier;
     private final VirtualNodeConfig config = new VirtualNodeConfig();
     private final VirtualCpu cpu = new VirtualCpu();
     private PeerAddress address;
@@ -72,18 +69,11 @@ public final class VirtualNode {
     private long timersArmed;
     private long writes;
 
-    VirtualNode(
-            VirtualNetwork network,
-            Genesis genesis,
-            Signer signer,
-            SignatureVerifier verifier,
-            PeerAddress address) {
+    VirtualNode(VirtualNetwork network, Signer signer, PeerAddress address) {
         this.network = network;
-        this.genesis = genesis;
         this.signer = signer;
-        this.verifier = verifier;
         this.address = address;
-        this.disk = new VirtualDisk(genesis);
+        this.disk = new VirtualDisk(network.genesis());
     }
 
     public PeerAddress address() {
@@ -237,13 +227,14 @@ public final class VirtualNode {
 
     /** Erases everything stored, except the key. */
     public void loseDisk() {
-        disk = new VirtualDisk(genesis);
+        disk = new VirtualDisk(network.genesis());
     }
 
     public void start(List<ConfiguredPeer> peers) {
         incarnation++;
-        NodeSettings settings = config.settings(genesis, signer, address, clock());
-        core = Optional.of(new NodeCore(settings, config.verifier(verifier, cpu), disk.load()));
+        NodeSettings settings = config.settings(network.genesis(), signer, address, clock());
+        SignatureVerifier verifier = config.verifier(network.keys(), cpu);
+        core = Optional.of(new NodeCore(settings, verifier, disk.load()));
         network.observer().started(this);
         deliver(new NodeEvent.Started());
         deliver(new NodeEvent.Endorsed(config.endorsed()));
@@ -280,6 +271,18 @@ public final class VirtualNode {
         }
     }
 
+    /** Runs the action after the delay, unless the current process has ended by then. */
+    void afterUnlessCrashed(Duration delay, Runnable action) {
+        int current = incarnation;
+        network.after(
+                delay,
+                () -> {
+                    if (incarnation == current) {
+                        action.run();
+                    }
+                });
+    }
+
     private void processEvents() {
         while (isUp() && !busy && !(dueTimers.isEmpty() && inbox.isEmpty())) {
             NodeEvent event = nextEvent();
@@ -304,15 +307,12 @@ public final class VirtualNode {
             return;
         }
         busy = true;
-        int worker = incarnation;
-        network.after(
+        afterUnlessCrashed(
                 delay,
                 () -> {
-                    if (incarnation == worker) {
-                        busy = false;
-                        done.run();
-                        processEvents();
-                    }
+                    busy = false;
+                    done.run();
+                    processEvents();
                 });
     }
 
@@ -356,14 +356,11 @@ public final class VirtualNode {
 
     /** Ends the process after all effects of the current instant have been performed. */
     private void stop(ShutdownReason reason) {
-        int stopping = incarnation;
-        network.after(
+        afterUnlessCrashed(
                 Duration.ZERO,
                 () -> {
-                    if (incarnation == stopping) {
-                        crash();
-                        whenStopped.accept(reason);
-                    }
+                    crash();
+                    whenStopped.accept(reason);
                 });
     }
 
