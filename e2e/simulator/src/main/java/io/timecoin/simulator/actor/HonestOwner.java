@@ -36,17 +36,12 @@ public final class HonestOwner {
     /** Submits both payments, and requires that they become final. */
     public void pay(Simulation simulation) {
         for (Transaction payment : List.of(first, second)) {
-            spender.resubmitUntil(payment, () -> isFinal(payment));
+            spender.resubmitUntil(payment, () -> spender.isFinal(payment));
             simulation.within(
                     network,
                     FINAL_WITHIN,
-                    () -> isFinal(payment),
+                    () -> spender.isFinal(payment),
                     "an honest owner's coin can be spent");
         }
-    }
-
-    private boolean isFinal(Transaction payment) {
-        return network.up().stream()
-                .anyMatch(node -> node.disk().certified().contains(payment.txid()));
     }
 }

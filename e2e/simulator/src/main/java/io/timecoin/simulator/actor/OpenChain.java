@@ -140,18 +140,12 @@ public final class OpenChain {
     /** Requires that a new payment becomes final, and that a block carries it. */
     public void requireLiveness(String circumstances) {
         Transaction payment = spender.pay();
-        spender.resubmitUntil(payment, () -> isInBlock(payment));
+        spender.resubmitUntilInBlock(payment);
         simulation.within(
                 network,
                 FINAL_WITHIN,
-                () ->
-                        network.up().stream()
-                                .anyMatch(node -> node.disk().certified().contains(payment.txid())),
+                () -> spender.isFinal(payment),
                 "a payment is final " + circumstances);
-        await(() -> isInBlock(payment), "a block is decided " + circumstances);
-    }
-
-    private boolean isInBlock(Transaction payment) {
-        return network.highest().disk().transactions().contains(payment.txid());
+        await(() -> spender.isInBlock(payment), "a block is decided " + circumstances);
     }
 }

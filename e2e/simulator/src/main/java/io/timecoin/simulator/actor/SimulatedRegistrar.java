@@ -1,27 +1,20 @@
 package io.timecoin.simulator.actor;
 
-import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
-import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +31,7 @@ public final class SimulatedRegistrar {
     private final VirtualNetwork network;
     private final Random random;
     private final Spender spender;
-    private final Signer owner;
+    private final StubWallet wallet;
     private final Deque<Utxo> coins = new ArrayDeque<>();
     private final List<VirtualNode> endorsed = new ArrayList<>();
 
@@ -47,11 +40,8 @@ public final class SimulatedRegistrar {
         this.network = network;
         this.random = random;
         this.spender = spender;
-        this.owner = network.keys().signer(NAME);
-        network.genesis().changes().stream()
-                .map(change -> change.utxo())
-                .filter(utxo -> utxo.value() == COIN)
-                .forEach(coins::add);
+        this.wallet = new StubWallet(network, NAME);
+        coins.addAll(wallet.genesisCoins(COIN));
     }
 
     /** Returns the genesis allocations of a registrar and a spender. */
@@ -61,9 +51,8 @@ public final class SimulatedRegistrar {
 
     /** The same, with coins for this many membership changes. */
     static List<Genesis.Allocation> allocations(int coins) {
-        String address = address(new StubSignatures().signer(NAME)).toString();
         List<Genesis.Allocation> all = new ArrayList<>(Spender.allocations());
-        all.addAll(Collections.nCopies(coins, new Genesis.Allocation(address, COIN)));
+        all.addAll(StubWallet.allocations(NAME, coins, COIN));
         return all;
     }
 
@@ -81,7 +70,7 @@ public final class SimulatedRegistrar {
                 new Member(
                         node.signer().publicKey(),
                         tier,
-                        address(owner).toString(),
+                        wallet.address().toString(),
                         node.address().host());
         Transaction transaction =
                 transaction(
@@ -90,12 +79,12 @@ public final class SimulatedRegistrar {
                         first ->
                                 MembershipRecord.join(
                                                 member,
-                                                address(owner),
+                                                wallet.address(),
                                                 network.genesis().hash(),
                                                 first,
                                                 node.signer())
                                         .toScript());
-        spender.resubmitUntil(transaction, () -> isInBlock(transaction));
+        spender.resubmitUntilInBlock(transaction);
     }
 
     /** Deregisters the node, either by spending its collateral or with a leave record that it signs. */
@@ -103,7 +92,7 @@ public final class SimulatedRegistrar {
         Optional<Utxo> deposit =
                 deposit(node).filter(coin -> coin.value() > 0 && random.nextBoolean());
         Transaction transaction =
-                deposit.map(coin -> transaction(coin, 0, _ -> own()))
+                deposit.map(coin -> transaction(coin, 0, _ -> wallet.script()))
                         .orElseGet(() ->
                                 transaction(
                                         coins.remove(),
@@ -114,7 +103,7 @@ public final class SimulatedRegistrar {
                                                                 first,
                                                                 node.signer())
                                                         .toScript()));
-        spender.resubmitUntil(transaction, () -> isInBlock(transaction));
+        spender.resubmitUntilInBlock(transaction);
     }
 
     /** Whether the node is a voter at the height above the highest head. */
@@ -136,10 +125,6 @@ public final class SimulatedRegistrar {
         return !coins.isEmpty();
     }
 
-    private boolean isInBlock(Transaction transaction) {
-        return network.highest().disk().transactions().contains(transaction.txid());
-    }
-
     private Optional<Utxo> deposit(VirtualNode node) {
         VirtualDisk disk = network.highest().disk();
         return disk.membership().deposits().entrySet().stream()
@@ -151,23 +136,10 @@ public final class SimulatedRegistrar {
     private Transaction transaction(Utxo coin, long locked, Function<OutPoint, Bytes> script) {
         long rest = coin.value() - coin.value() / 500 - locked;
         OutPoint outpoint = coin.outpoint();
-        Transaction bare =
-                new Transaction(
-                        TransactionRules.VERSION,
-                        List.of(new TxInput(outpoint, Bytes.EMPTY, 0)),
-                        List.of(
-                                new TxOutput(locked, script.apply(outpoint)),
-                                new TxOutput(rest, own())),
-                        0,
-                        0);
-        return SpendProof.sign(network.genesis().hash(), bare, owner);
-    }
-
-    private Bytes own() {
-        return Bytes.utf8(address(owner).toString());
-    }
-
-    private static Address address(Signer owner) {
-        return Address.of(owner.publicKey(), NetworkType.TESTNET);
+        return wallet.sign(
+                List.of(new TxInput(outpoint, Bytes.EMPTY, 0)),
+                List.of(
+                        new TxOutput(locked, script.apply(outpoint)),
+                        new TxOutput(rest, wallet.script())));
     }
 }

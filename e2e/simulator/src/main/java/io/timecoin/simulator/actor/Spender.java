@@ -1,25 +1,17 @@
 package io.timecoin.simulator.actor;
 
-import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.crypto.Signer;
-import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,8 +34,7 @@ public final class Spender {
 
     private final VirtualNetwork network;
     private final Random random;
-    private final Signer owner;
-    private final Hash chainId;
+    private final StubWallet wallet;
     private final boolean cheats;
     private final List<Utxo> coins = new ArrayList<>();
     private final Map<Hash, Transaction> transactions = new TreeMap<>();
@@ -54,12 +45,8 @@ public final class Spender {
         this.network = network;
         this.random = random;
         this.cheats = cheats;
-        this.chainId = network.genesis().hash();
-        this.owner = network.keys().signer(NAME);
-        network.genesis().changes().stream()
-                .map(change -> change.utxo())
-                .filter(utxo -> utxo.value() == COIN)
-                .forEach(coins::add);
+        this.wallet = new StubWallet(network, NAME);
+        coins.addAll(wallet.genesisCoins(COIN));
     }
 
     /** Returns a spender's genesis allocations. */
@@ -69,8 +56,7 @@ public final class Spender {
 
     /** Returns allocations for this many coins. */
     public static List<Genesis.Allocation> allocations(int coins) {
-        Signer owner = new StubSignatures().signer(NAME);
-        return Collections.nCopies(coins, new Genesis.Allocation(address(owner).toString(), COIN));
+        return StubWallet.allocations(NAME, coins, COIN);
     }
 
     /** Starts spending, until {@link #stop} or until no coin is left. */
@@ -97,10 +83,7 @@ public final class Spender {
     /** Returns a variant of the payment that nodes reject because it pays no fee. */
     Transaction withoutFee(Transaction payment) {
         TxOutput all = new TxOutput(COIN, payment.outputs().getFirst().scriptPubkey());
-        return SpendProof.sign(
-                chainId,
-                new Transaction(TransactionRules.VERSION, payment.inputs(), List.of(all), 0, 0),
-                owner);
+        return wallet.sign(payment.inputs(), List.of(all));
     }
 
     /** Resubmits the transaction every second until done, because crashed nodes lose their mempool. */
@@ -109,6 +92,20 @@ public final class Spender {
             submit(transaction);
             network.after(RESUBMIT_INTERVAL, () -> resubmitUntil(transaction, done));
         }
+    }
+
+    void resubmitUntilInBlock(Transaction transaction) {
+        resubmitUntil(transaction, () -> isInBlock(transaction));
+    }
+
+    /** Whether a running node has the payment's certificate. */
+    boolean isFinal(Transaction payment) {
+        return network.up().stream()
+                .anyMatch(node -> node.disk().certified().contains(payment.txid()));
+    }
+
+    boolean isInBlock(Transaction transaction) {
+        return network.highest().disk().transactions().contains(transaction.txid());
     }
 
     public void stop() {
@@ -161,21 +158,9 @@ public final class Spender {
 
     private Transaction payment(Utxo coin) {
         long rest = coin.value() - coin.value() / 500 - 200_000;
-        OutPoint outpoint = coin.outpoint();
-        Bytes script = Bytes.utf8(address(owner).toString());
-        Transaction bare =
-                new Transaction(
-                        TransactionRules.VERSION,
-                        List.of(new TxInput(outpoint, Bytes.EMPTY, random.nextInt())),
-                        List.of(
-                                new TxOutput(rest / 2, script),
-                                new TxOutput(rest - rest / 2, script)),
-                        0,
-                        0);
-        return SpendProof.sign(chainId, bare, owner);
-    }
-
-    private static Address address(Signer owner) {
-        return Address.of(owner.publicKey(), NetworkType.TESTNET);
+        Bytes script = wallet.script();
+        return wallet.sign(
+                List.of(new TxInput(coin.outpoint(), Bytes.EMPTY, random.nextInt())),
+                List.of(new TxOutput(rest / 2, script), new TxOutput(rest - rest / 2, script)));
     }
 }

@@ -1,20 +1,12 @@
 package io.timecoin.simulator.actor;
 
-import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.Genesis;
-import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TransactionRules;
 import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
-import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.crypto.Signer;
-import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.simulator.network.VirtualNetwork;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -30,47 +22,28 @@ public final class Treasury {
     private static final String NAME = "treasury";
     private static final long FUNDS = 1_000_000_000_000_000L;
 
-    private final Hash chainId;
-    private final Signer owner;
+    private final StubWallet wallet;
     private final Deque<Utxo> coins = new ArrayDeque<>();
 
     public Treasury(VirtualNetwork network) {
-        this.chainId = network.genesis().hash();
-        this.owner = network.keys().signer(NAME);
-        network.genesis().changes().stream()
-                .map(UtxoChange::utxo)
-                .filter(utxo -> utxo.value() == FUNDS)
-                .forEach(coins::add);
+        this.wallet = new StubWallet(network, NAME);
+        coins.addAll(wallet.genesisCoins(FUNDS));
     }
 
     /** Returns the treasury's genesis allocation. */
     public static List<Genesis.Allocation> allocations() {
-        return List.of(new Genesis.Allocation(address(new StubSignatures().signer(NAME)), FUNDS));
+        return StubWallet.allocations(NAME, 1, FUNDS);
     }
 
     /** Spends its oldest coins into new ones. An input takes 144 bytes, an output about 54. */
     public Transaction pay(int inputs, int outputs) {
         List<Utxo> spent = Stream.generate(coins::remove).limit(inputs).toList();
         long sum = spent.stream().mapToLong(Utxo::value).sum();
-        TxOutput share =
-                new TxOutput((sum - Fees.least(sum)) / outputs, Bytes.utf8(address(owner)));
-        Transaction payment =
-                SpendProof.sign(
-                        chainId,
-                        new Transaction(
-                                TransactionRules.VERSION,
-                                spent.stream()
-                                        .map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0))
-                                        .toList(),
-                                Collections.nCopies(outputs, share),
-                                0,
-                                0),
-                        owner);
+        TxOutput share = new TxOutput((sum - Fees.least(sum)) / outputs, wallet.script());
+        List<TxInput> unsigned =
+                spent.stream().map(coin -> new TxInput(coin.outpoint(), Bytes.EMPTY, 0)).toList();
+        Transaction payment = wallet.sign(unsigned, Collections.nCopies(outputs, share));
         coins.addAll(Utxo.createdBy(payment));
         return payment;
-    }
-
-    private static String address(Signer owner) {
-        return Address.of(owner.publicKey(), NetworkType.TESTNET).toString();
     }
 }

@@ -1,0 +1,64 @@
+package io.timecoin.simulator.actor;
+
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.Genesis;
+import io.timecoin.node.chain.NetworkType;
+import io.timecoin.node.chain.SpendProof;
+import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.chain.TransactionRules;
+import io.timecoin.node.chain.TxInput;
+import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.chain.Utxo;
+import io.timecoin.node.chain.UtxoChange;
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.simulator.network.VirtualNetwork;
+import java.util.Collections;
+import java.util.List;
+
+/** Holds one actor's key, finds its genesis coins and signs its transactions. */
+final class StubWallet {
+    private final Genesis genesis;
+    private final Hash chainId;
+    private final Signer owner;
+
+    StubWallet(VirtualNetwork network, String name) {
+        this.genesis = network.genesis();
+        this.chainId = genesis.hash();
+        this.owner = network.keys().signer(name);
+    }
+
+    /** Returns genesis allocations of equal coins for the wallet with this name. */
+    static List<Genesis.Allocation> allocations(String name, int count, long value) {
+        Address address = address(new StubSignatures().signer(name));
+        return Collections.nCopies(count, new Genesis.Allocation(address.toString(), value));
+    }
+
+    /** Returns the genesis coins of this value; each actor uses a different one. */
+    List<Utxo> genesisCoins(long value) {
+        return genesis.changes().stream()
+                .map(UtxoChange::utxo)
+                .filter(utxo -> utxo.value() == value)
+                .toList();
+    }
+
+    Address address() {
+        return address(owner);
+    }
+
+    /** Returns the script of an output that pays this wallet. */
+    Bytes script() {
+        return Bytes.utf8(address().toString());
+    }
+
+    Transaction sign(List<TxInput> inputs, List<TxOutput> outputs) {
+        Transaction unsigned = new Transaction(TransactionRules.VERSION, inputs, outputs, 0, 0);
+        return SpendProof.sign(chainId, unsigned, owner);
+    }
+
+    private static Address address(Signer owner) {
+        return Address.of(owner.publicKey(), NetworkType.TESTNET);
+    }
+}
