@@ -13,7 +13,6 @@ import io.timecoin.node.core.sync.ConflictingVoters;
 import io.timecoin.node.core.sync.SyncDriver;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.BlockMessage.BlockResponse;
 import io.timecoin.node.wire.ConsensusMessage;
@@ -80,10 +79,7 @@ record BlockMessageRouter(
     }
 
     private boolean isVoter(ConnectionId connection) {
-        return peers.peer(connection)
-                .flatMap(PeerInfo::publicKey)
-                .filter(chain::isVoter)
-                .isPresent();
+        return peers.key(connection).filter(chain::isVoter).isPresent();
     }
 
     /**

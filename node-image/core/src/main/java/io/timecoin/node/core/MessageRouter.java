@@ -64,10 +64,9 @@ record MessageRouter(
                     answer(from, responder.answer(question, needsShortMessages(from)));
             case MasternodeMessage.HeartbeatBroadcast heartbeat -> {
                 heartbeats.received(from, heartbeat);
-                heartbeat
-                        .slots()
-                        .filter(_ -> isAuthenticatedAs(from, heartbeat.masternodePubkey()))
-                        .ifPresent(slots -> receivedSlotCount(from, slots));
+                if (peers.key(from).equals(Optional.of(heartbeat.masternodePubkey()))) {
+                    heartbeat.slots().ifPresent(slots -> receivedSlotCount(from, slots));
+                }
             }
             case MasternodeMessage.HeartbeatAttestation attestation ->
                     heartbeats.received(from, attestation);
@@ -94,14 +93,9 @@ record MessageRouter(
         }
     }
 
-    private boolean isAuthenticatedAs(ConnectionId connection, PublicKey key) {
-        return peers.peer(connection).flatMap(PeerInfo::publicKey).filter(key::equals).isPresent();
-    }
-
     /** Missed slot counts are comparable only at the same height. */
     private void receivedSlotCount(ConnectionId from, SlotCount slots) {
-        Optional<PublicKey> masternode =
-                peers.peer(from).flatMap(PeerInfo::publicKey).filter(chain.members()::contains);
+        Optional<PublicKey> masternode = peers.key(from).filter(chain.members()::contains);
         if (masternode.isPresent() && slots.height() == chain.height()) {
             peers.updateHeight(from, slots.height());
             driver.missedSlots()

@@ -91,9 +91,7 @@ final class ShutdownDriver {
 
     /** Handles a shutdown message from an authenticated peer. */
     void received(ConnectionId from, StopMessage message) {
-        peers.peer(from)
-                .flatMap(PeerInfo::publicKey)
-                .ifPresent(key -> handle(new ShutdownEvent.Received(key, message)));
+        peers.key(from).ifPresent(key -> handle(new ShutdownEvent.Received(key, message)));
     }
 
     /** Treats the height of a peer of an earlier release as its answer. A peer that just started is not signing yet. */
@@ -194,8 +192,6 @@ final class ShutdownDriver {
     private void send(List<PublicKey> to, Message message) {
         List<ConnectionId> connections =
                 to.stream().flatMap(key -> peers.connection(NodeId.of(key)).stream()).toList();
-        if (!connections.isEmpty()) {
-            step.add(new NodeAction.Send(connections, message));
-        }
+        NodeAction.Send.toAll(connections, message).ifPresent(step::add);
     }
 }

@@ -3,6 +3,7 @@ package io.timecoin.node.peers;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.ConnectionId;
@@ -115,6 +116,15 @@ public final class PeerTable {
     /** Returns the peer at the other end of a ready connection. */
     public Optional<PeerInfo> peer(ConnectionId connection) {
         return sessions.find(connection).flatMap(session -> session.peer);
+    }
+
+    /** Returns the key that the peer of a ready connection has authenticated with. */
+    public Optional<PublicKey> key(ConnectionId connection) {
+        return peer(connection).flatMap(PeerInfo::publicKey);
+    }
+
+    public boolean hasCapability(ConnectionId connection, String capability) {
+        return peer(connection).filter(peer -> peer.hasCapability(capability)).isPresent();
     }
 
     /** Whether the peer is in the configured peer list. */

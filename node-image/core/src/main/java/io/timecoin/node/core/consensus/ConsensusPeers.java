@@ -45,7 +45,10 @@ public final class ConsensusPeers {
         if (whole instanceof ConsensusMessage.BlockProposal proposal
                 && proposal.block().transactions().size() > 1) {
             Map<Boolean, List<ConnectionId>> byForm =
-                    to.stream().collect(Collectors.partitioningBy(this::supportsCompactProposals));
+                    to.stream()
+                            .collect(
+                                    Collectors.partitioningBy(peer ->
+                                            table.hasCapability(peer, Capability.PROPOSALS)));
             sendAll(
                     byForm.getOrDefault(true, List.of()),
                     ExtensionMessage.CompactProposal.of(proposal));
@@ -56,15 +59,7 @@ public final class ConsensusPeers {
     }
 
     private void sendAll(List<ConnectionId> to, Message message) {
-        if (!to.isEmpty()) {
-            step.add(new NodeAction.Send(to, message));
-        }
-    }
-
-    private boolean supportsCompactProposals(ConnectionId connection) {
-        return table.peer(connection)
-                .filter(peer -> peer.hasCapability(Capability.PROPOSALS))
-                .isPresent();
+        NodeAction.Send.toAll(to, message).ifPresent(step::add);
     }
 
     void send(PublicKey to, MemberMessage message) {
@@ -88,9 +83,7 @@ public final class ConsensusPeers {
     }
 
     public boolean supportsConsensus(ConnectionId connection) {
-        return table.peer(connection)
-                .filter(peer -> peer.hasCapability(Capability.CONSENSUS))
-                .isPresent();
+        return table.hasCapability(connection, Capability.CONSENSUS);
     }
 
     private Optional<ConnectionId> connection(PublicKey key) {

@@ -31,6 +31,11 @@ public sealed interface NodeAction extends NodeEffect
         public Send(ConnectionId to, Message message) {
             this(List.of(to), message);
         }
+
+        /** Returns the effect, or empty if there are no recipients. */
+        public static Optional<Send> toAll(List<ConnectionId> to, Message message) {
+            return to.isEmpty() ? Optional.empty() : Optional.of(new Send(to, message));
+        }
     }
 
     record Dial(PeerAddress address) implements NetworkAction {}

@@ -10,7 +10,6 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.FinalityMessage;
@@ -43,9 +42,7 @@ public final class FinalityPeers {
     }
 
     boolean supportsFinality(ConnectionId connection) {
-        return table.peer(connection)
-                .filter(peer -> peer.hasCapability(Capability.FINALITY))
-                .isPresent();
+        return table.hasCapability(connection, Capability.FINALITY);
     }
 
     /** Relays a transaction, including to reference nodes if their rate and size limits allow it. */
@@ -57,9 +54,7 @@ public final class FinalityPeers {
         if (!toAll) {
             step.add(new NodeReport.TransactionHeldBack(broadcast.transaction().txid()));
         }
-        if (!to.isEmpty()) {
-            step.add(new NodeAction.Send(to, broadcast));
-        }
+        NodeAction.Send.toAll(to, broadcast).ifPresent(step::add);
     }
 
     void broadcast(FinalityMessage message) {
@@ -73,9 +68,7 @@ public final class FinalityPeers {
 
     private void send(String capability, FinalityMessage message) {
         List<ConnectionId> to = table.ready(peer -> peer.hasCapability(capability));
-        if (!to.isEmpty()) {
-            step.add(new NodeAction.Send(to, message));
-        }
+        NodeAction.Send.toAll(to, message).ifPresent(step::add);
     }
 
     /** Requests transactions from the given voters in rotation, or from any voter if none is connected. */
@@ -104,7 +97,7 @@ public final class FinalityPeers {
 
     /** Returns the key of a peer, if it has authenticated. */
     Optional<PublicKey> key(ConnectionId connection) {
-        return table.peer(connection).flatMap(PeerInfo::publicKey);
+        return table.key(connection);
     }
 
     private Optional<ConnectionId> connection(PublicKey key) {

@@ -163,8 +163,7 @@ public final class HeartbeatDriver {
             return;
         }
         standbys.heightReported(author, message.slots().get().height(), chain.height());
-        boolean isDirect =
-                peers.peer(from).flatMap(PeerInfo::publicKey).equals(Optional.of(author));
+        boolean isDirect = peers.key(from).equals(Optional.of(author));
         if (isDirect && chain.members().contains(own) && standbys.claimRelay(author)) {
             send(peers.ready(this::isVoter), message);
         }
@@ -183,8 +182,7 @@ public final class HeartbeatDriver {
 
     /** Accepts a message only from its authenticated author or a relaying voter, so others cost no signature check. */
     private boolean speaksFor(ConnectionId connection, PublicKey author) {
-        return peers.peer(connection)
-                .flatMap(PeerInfo::publicKey)
+        return peers.key(connection)
                 .filter(key -> key.equals(author) || chain.members().contains(key))
                 .isPresent();
     }
@@ -213,9 +211,7 @@ public final class HeartbeatDriver {
     }
 
     private void send(List<ConnectionId> to, MasternodeMessage message) {
-        if (!to.isEmpty()) {
-            step.add(new NodeAction.Send(to, message));
-        }
+        NodeAction.Send.toAll(to, message).ifPresent(step::add);
     }
 
     private static HeartbeatBroadcast toWire(Heartbeat.Signed message, Optional<SlotCount> slots) {

@@ -77,9 +77,7 @@ public final class MemberNotices {
     /** Broadcasts this voter's last notice again. */
     public void repeat() {
         List<ConnectionId> to = peers.ready(peer -> peer.hasCapability(Capability.NOTICES));
-        if (!to.isEmpty()) {
-            said.ifPresent(notice -> step.add(new NodeAction.Send(to, notice)));
-        }
+        said.flatMap(notice -> NodeAction.Send.toAll(to, notice)).ifPresent(step::add);
     }
 
     public void peerReady(ConnectionId connection, PeerInfo peer) {

@@ -8,7 +8,6 @@ import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
@@ -112,10 +111,7 @@ public final class MessageRelay {
     }
 
     private boolean isStandby(ConnectionId connection) {
-        return peers.peer(connection)
-                .flatMap(PeerInfo::publicKey)
-                .flatMap(chain.membership()::standby)
-                .isPresent();
+        return peers.key(connection).flatMap(chain.membership()::standby).isPresent();
     }
 
     private boolean isDue(Signature signature, Duration repetition) {

@@ -10,7 +10,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
 import java.util.Map;
@@ -79,10 +78,7 @@ public final class ConflictingVoters {
     }
 
     private Optional<PublicKey> voterOf(ConnectionId connection) {
-        return peers.peer(connection)
-                .filter(_ -> !contains(connection))
-                .flatMap(PeerInfo::publicKey)
-                .filter(chain::isVoter);
+        return peers.key(connection).filter(_ -> !contains(connection)).filter(chain::isVoter);
     }
 
     private boolean differs(long height, Hash block) {

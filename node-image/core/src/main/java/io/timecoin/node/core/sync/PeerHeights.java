@@ -63,8 +63,6 @@ public final class PeerHeights {
                 peers.ready(peer ->
                         peer.hasCapability(Capability.CONSENSUS)
                                 && peer.publicKey().filter(chain::isVoter).isEmpty());
-        if (!followers.isEmpty()) {
-            step.add(new NodeAction.Send(followers, new GetChainStatus()));
-        }
+        NodeAction.Send.toAll(followers, new GetChainStatus()).ifPresent(step::add);
     }
 }
