@@ -3,6 +3,7 @@ package io.timecoin.simulator.network;
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Transaction;
+import io.timecoin.node.core.finality.FinalityWire;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Attestation;
@@ -58,26 +59,13 @@ public record ByzantineApprover(
         return Stream.<Message>concat(
                         LockReport.sign(chainId, set, txids(), random.nextBoolean(), signer)
                                 .stream()
-                                .map(ByzantineApprover::toWire),
+                                .map(FinalityWire::toWire),
                         bait.stream().map(TransactionBroadcast::new))
                 .toList();
     }
 
-    private static LockReports toWire(LockReport part) {
-        return new LockReports(
-                part.set(),
-                part.whole(),
-                part.part(),
-                part.parts(),
-                part.txids(),
-                part.voter(),
-                part.signature(),
-                part.takenOver());
-    }
-
     private Message approvals(long set) {
-        ApprovalBatch batch = ApprovalBatch.sign(chainId, set, txids(), signer);
-        return new TransactionApprovals(set, batch.txids(), batch.voter(), batch.signature());
+        return FinalityWire.toWire(ApprovalBatch.sign(chainId, set, txids(), signer));
     }
 
     private Message heartbeat(HeartbeatBroadcast honest) {

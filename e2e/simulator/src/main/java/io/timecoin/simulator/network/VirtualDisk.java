@@ -13,7 +13,6 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
@@ -157,18 +156,7 @@ public final class VirtualDisk {
         blocks.put(block.height(), block);
         head = valid.after();
         apply(valid.changes());
-        record =
-                Optional.of(
-                        new ConsensusRecord(
-                                        block.height(),
-                                        0,
-                                        ConsensusStep.COMMIT,
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        List.of(),
-                                        List.of(),
-                                        List.of())
-                                .toBytes());
+        record = Optional.of(ConsensusRecord.committed(block.height()).toBytes());
     }
 
     /** Simulates a false sync: drops the last consensus record. */

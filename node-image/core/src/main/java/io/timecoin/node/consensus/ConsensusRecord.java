@@ -33,6 +33,19 @@ public record ConsensusRecord(
         votes = List.copyOf(votes);
     }
 
+    /** Returns the record of a key that has signed nothing above this committed height. */
+    public static ConsensusRecord committed(long height) {
+        return new ConsensusRecord(
+                height,
+                0,
+                ConsensusStep.COMMIT,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
     /** The block that this node precommitted last. */
     public record Lock(int round, Hash block) {}
 

@@ -4,7 +4,6 @@ import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.CommitSignature;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.core.event.NodeEffect;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.core.state.LocalChain;
@@ -12,7 +11,6 @@ import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.step.Step;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -86,16 +84,7 @@ public final class DoubleSignProtection {
         through = OptionalLong.empty();
         approvesAbove = 0;
         step.add(new Write.Abstain(0));
-        persist(
-                new ConsensusRecord(
-                        chain.height(),
-                        0,
-                        ConsensusStep.COMMIT,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of()));
+        persist(ConsensusRecord.committed(chain.height()));
     }
 
     private Optional<ConsensusRecord> signedAbove() {

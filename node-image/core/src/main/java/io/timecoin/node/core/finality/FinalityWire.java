@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Converts approvals, lock reports and finality certificates to and from wire messages. */
-final class FinalityWire {
+public final class FinalityWire {
     /**
      * The binary size limit of the transactions and certificates in one response; as JSON arrays they take five times
      * as much. It is small so that votes do not wait long behind a response.
@@ -58,7 +58,7 @@ final class FinalityWire {
                         .sum();
     }
 
-    static TransactionApprovals toWire(ApprovalBatch batch) {
+    public static TransactionApprovals toWire(ApprovalBatch batch) {
         return new TransactionApprovals(
                 batch.set(), batch.txids(), batch.voter(), batch.signature());
     }
@@ -75,7 +75,7 @@ final class FinalityWire {
                                 approvals.signature()));
     }
 
-    static LockReports toWire(LockReport report) {
+    public static LockReports toWire(LockReport report) {
         return new LockReports(
                 report.set(),
                 report.whole(),

@@ -2,7 +2,6 @@ package io.timecoin.node.store.backup;
 
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.consensus.ConsensusRecord;
-import io.timecoin.node.consensus.ConsensusStep;
 import io.timecoin.node.core.event.Write;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.ChainStore;
@@ -95,16 +94,7 @@ public final class Backup {
         try (ChainStore store = ChainStore.open(directory, identity)) {
             StoredState state = store.load();
             long height = state.head().map(ChainState::height).orElse(0L);
-            ConsensusRecord decided =
-                    new ConsensusRecord(
-                            height,
-                            0,
-                            ConsensusStep.COMMIT,
-                            Optional.empty(),
-                            Optional.empty(),
-                            List.of(),
-                            List.of(),
-                            List.of());
+            ConsensusRecord decided = ConsensusRecord.committed(height);
             store.write(
                     List.of(
                             new Write.SaveRecord(decided.toBytes()),
