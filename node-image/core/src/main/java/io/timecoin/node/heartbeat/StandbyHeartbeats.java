@@ -34,7 +34,6 @@ public final class StandbyHeartbeats {
     private final Function<PublicKey, Optional<Member>> standbys;
     private final SortedMap<PublicKey, Received> heard = new TreeMap<>();
     private final SortedMap<PublicKey, Run> runs = new TreeMap<>();
-    private final SortedMap<PublicKey, Long> heights = new TreeMap<>();
     private final SortedSet<PublicKey> relayed = new TreeSet<>();
 
     /** Creates a tracker for this heartbeat interval; {@code standbys} finds a current standby by its key. */
@@ -89,7 +88,6 @@ public final class StandbyHeartbeats {
         if (last == null) {
             return;
         }
-        heights.put(standby, height);
         if (height >= head - LAG_BLOCKS) {
             runs.put(
                     standby, new Run(atHeadSince(standby, last.at()).orElse(last.at()), last.at()));
@@ -105,18 +103,12 @@ public final class StandbyHeartbeats {
     public void membersChanged() {
         heard.keySet().removeIf(key -> standbys.apply(key).isEmpty());
         runs.keySet().retainAll(heard.keySet());
-        heights.keySet().retainAll(heard.keySet());
         relayed.retainAll(heard.keySet());
     }
 
     /** When the standby's newest heartbeat arrived; empty if none has since this process started. */
     public Optional<Instant> lastHeard(PublicKey standby) {
         return Optional.ofNullable(heard.get(standby)).map(Received::at);
-    }
-
-    /** The height that the standby reported last; 0 for none. */
-    public long height(PublicKey standby) {
-        return heights.getOrDefault(standby, 0L);
     }
 
     /** Since when the standby has been at the head without a break; empty if it is not now. */

@@ -306,16 +306,12 @@ final class Dialer {
 
     /** Returns the configured addresses, sorted. */
     List<PeerAddress> configuredAddresses() {
-        return targets.values().stream()
-                .filter(target -> target.configured)
-                .map(DialTarget::address)
-                .toList();
+        return configuredTargets().map(DialTarget::address).toList();
     }
 
     /** Returns the configured addresses at which a node of this chain is expected or has been seen. */
     List<PeerAddress> configuredOfChain() {
-        return targets.values().stream()
-                .filter(target -> target.configured)
+        return configuredTargets()
                 .filter(target -> isMember(target.id) || book.servesChain(target.address()))
                 .map(DialTarget::address)
                 .toList();
@@ -326,8 +322,7 @@ final class Dialer {
     }
 
     List<MissingPeer> missing() {
-        return targets.values().stream()
-                .filter(target -> target.configured)
+        return configuredTargets()
                 .filter(target -> target.isPending() || target.state == State.DIALLING)
                 .filter(target -> target.id.filter(connected).isEmpty())
                 .map(target -> new MissingPeer(target.peer, target.failures, target.lastFailure))
@@ -379,6 +374,10 @@ final class Dialer {
 
     private boolean isMember(Optional<NodeId> peer) {
         return peer.filter(members::contains).isPresent();
+    }
+
+    private Stream<DialTarget> configuredTargets() {
+        return targets.values().stream().filter(target -> target.configured);
     }
 
     private Stream<DialTarget> targetsOf(Session session) {

@@ -149,27 +149,27 @@ public final class BlockSync {
     /** Handles certified blocks from a peer, ignoring any that were not requested from it. */
     public List<SyncEffect> received(ConnectionId peer, List<CertifiedBlock> blocks) {
         List<SyncEffect> effects = new ArrayList<>();
-        Optional<BlockRange> range = peers.requestOf(peer);
         if (backfill.isAnswer(peer, blocks)) {
             backfill.received(blocks, effects);
             advance(effects);
             return effects;
         }
-        if (range.isEmpty()) {
+        if (!hasRequestInFlight(peer)) {
             return effects;
         }
+        BlockRange range = peers.requestOf(peer).orElseThrow();
         List<CertifiedBlock> wanted =
-                blocks.stream().filter(block -> range.get().contains(block.height())).toList();
+                blocks.stream().filter(block -> range.contains(block.height())).toList();
         // A peer that has timed out may still answer that request.
         if (wanted.isEmpty() && !blocks.isEmpty() && peers.faultsOf(peer) > 0) {
             return effects;
         }
         // Blocks above a gap are buffered unverified, so an unproven peer must not create a gap.
-        boolean isUnproven = range.get().start() > peers.provenHeight(peer);
-        if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.get().start())) {
+        boolean isUnproven = range.start() > peers.provenHeight(peer);
+        if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.start())) {
             disconnect(
                     peer,
-                    "sent none of the blocks " + range.get().start() + " to " + range.get().end(),
+                    "sent none of the blocks " + range.start() + " to " + range.end(),
                     effects);
             advance(effects);
         } else {
@@ -318,9 +318,7 @@ public final class BlockSync {
                                         * SyncSettings.BLOCKS_PER_REQUEST);
         long next = nextMissing(head + 1);
         while (next <= last && (next == head + 1 || fetched.hasRoomFor(peers.openRequests() + 1))) {
-            BlockRange range =
-                    new BlockRange(
-                            next, Math.min(last, endOfGap(next, SyncSettings.BLOCKS_PER_REQUEST)));
+            BlockRange range = new BlockRange(next, Math.min(last, endOfGap(next)));
             Optional<ConnectionId> peer = idlePeerWith(range);
             if (peer.isEmpty()) {
                 return;
@@ -379,9 +377,10 @@ public final class BlockSync {
         return next;
     }
 
-    private long endOfGap(long start, int most) {
+    private long endOfGap(long start) {
         long end = start;
-        while (end - start + 1 < most && !isBufferedOrInFlight(end + 1)) {
+        while (end - start + 1 < SyncSettings.BLOCKS_PER_REQUEST
+                && !isBufferedOrInFlight(end + 1)) {
             end++;
         }
         return end;

@@ -121,19 +121,14 @@ public final class ConsensusDriver {
 
     /** Halts the node because it holds a block that an accepted recovery contradicts. */
     public void conflictsWith(RecoveryId id) {
-        if (halted.isEmpty()) {
-            deciding = Optional.empty();
-            halt(
-                    "%s recovery %s; run time-node resync to follow that recovery"
-                            .formatted(Readiness.CONFLICT, id));
-        }
+        abandonAndHalt(
+                "%s recovery %s; run time-node resync to follow that recovery"
+                        .formatted(Readiness.CONFLICT, id));
     }
 
     /** Rechecks the blocks that are waiting for certificates. */
     public void recheck() {
-        for (ConsensusEvent verdict : checks.takeResults()) {
-            feed(verdict);
-        }
+        checks.takeResults().forEach(this::feed);
     }
 
     /** Skips the wait for the proposals of absent leaders. */
@@ -263,7 +258,7 @@ public final class ConsensusDriver {
     }
 
     private void feedDecided(long height, ConsensusEvent event) {
-        lastDecided(height).ifPresent(last -> perform(last.step(event)));
+        lastDecided(height).ifPresent(last -> last.step(event).forEach(this::perform));
     }
 
     private void feed(ConsensusEvent event) {
@@ -278,10 +273,6 @@ public final class ConsensusDriver {
         if (event instanceof ConsensusEvent.TimeoutFired(var timeout) && !effects.isEmpty()) {
             step.add(new NodeReport.TimedOut(timeout));
         }
-        perform(effects);
-    }
-
-    private void perform(List<ConsensusEffect> effects) {
         effects.forEach(this::perform);
     }
 
@@ -289,7 +280,9 @@ public final class ConsensusDriver {
         switch (effect) {
             case ConsensusEffect.Persist(ConsensusRecord record) -> protection.persist(record);
             case ConsensusEffect.Broadcast(MemberMessage message) -> {
-                ownMessage(message);
+                if (message instanceof Vote vote) {
+                    recordVote(vote);
+                }
                 peers.broadcast(message);
             }
             case ConsensusEffect.Send(PublicKey to, MemberMessage message) ->
@@ -365,12 +358,13 @@ public final class ConsensusDriver {
 
     /** Halts the node if this release does not support the rule set with this number. */
     public void requireRules(int number) {
+        rules.obstacle(number).ifPresent(this::abandonAndHalt);
+    }
+
+    private void abandonAndHalt(String reason) {
         if (halted.isEmpty()) {
-            rules.obstacle(number)
-                    .ifPresent(reason -> {
-                        deciding = Optional.empty();
-                        halt(reason);
-                    });
+            deciding = Optional.empty();
+            halt(reason);
         }
     }
 
@@ -389,12 +383,6 @@ public final class ConsensusDriver {
         return settings.genesis().slotTime(height);
     }
 
-    private void ownMessage(MemberMessage message) {
-        if (message instanceof Vote vote) {
-            recordVote(vote);
-        }
-    }
-
     private void recordVote(Vote vote) {
         activity.signed(vote.voter(), step.now());
         if (vote.phase() == VoteStep.PRECOMMIT && vote.block().isPresent()) {
@@ -404,10 +392,8 @@ public final class ConsensusDriver {
 
     private void reportRound(ConsensusView view) {
         reportedRound = view.round();
-        step.add(new NodeReport.RoundStarted(view.height(), view.round(), name(view.leader())));
-    }
-
-    private String name(PublicKey member) {
-        return chain.members().find(member).map(Member::name).orElseGet(member::toHex);
+        PublicKey key = view.leader();
+        String leader = chain.members().find(key).map(Member::name).orElseGet(key::toHex);
+        step.add(new NodeReport.RoundStarted(view.height(), view.round(), leader));
     }
 }

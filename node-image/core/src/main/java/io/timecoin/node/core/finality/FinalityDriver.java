@@ -264,20 +264,16 @@ public final class FinalityDriver implements FinalityChain {
             return;
         }
         Optional<ApprovalBatch> batch = FinalityWire.parse(approvals);
-        batch.flatMap(verifier(members())::faultOf)
+        batch.flatMap(verifier(set(), members())::faultOf)
                 .ifPresentOrElse(
                         fault -> refuse(from, fault),
                         () ->
                                 batch.ifPresent(checked -> {
-                                    approved(checked);
+                                    activity.approved(checked, step.now());
+                                    feed(new FinalityEvent.Approved(checked));
                                     relay.relay(
                                             from, checked.voter(), checked.signature(), approvals);
                                 }));
-    }
-
-    private void approved(ApprovalBatch batch) {
-        activity.approved(batch, step.now());
-        feed(new FinalityEvent.Approved(batch));
     }
 
     private void receivedReport(ConnectionId from, LockReports message) {
@@ -345,10 +341,6 @@ public final class FinalityDriver implements FinalityChain {
                 .flatMap(signers -> verifier(report.set(), signers).faultOf(report));
     }
 
-    private FinalityVerifier verifier(MemberSet members) {
-        return verifier(set(), members);
-    }
-
     private FinalityVerifier verifier(long number, MemberSet members) {
         return new FinalityVerifier(chain.chainId(), number, members, signatures);
     }
@@ -358,9 +350,7 @@ public final class FinalityDriver implements FinalityChain {
     }
 
     private void feed(FinalityEvent event) {
-        for (FinalityEffect effect : finality.step(event, step.now())) {
-            perform(effect);
-        }
+        finality.step(event, step.now()).forEach(this::perform);
     }
 
     private void perform(FinalityEffect effect) {

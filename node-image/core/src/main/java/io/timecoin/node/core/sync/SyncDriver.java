@@ -325,9 +325,7 @@ public final class SyncDriver {
     }
 
     private void perform(List<SyncEffect> effects) {
-        for (SyncEffect effect : effects) {
-            perform(effect);
-        }
+        effects.forEach(this::perform);
     }
 
     private void perform(SyncEffect effect) {
