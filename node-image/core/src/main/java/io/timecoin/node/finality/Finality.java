@@ -17,7 +17,6 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityStore;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.MempoolSize;
-import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.finality.approval.ApprovalProbe;
 import io.timecoin.node.finality.approval.Approvals;
 import io.timecoin.node.finality.approval.DoubleApprovalDetector;
@@ -27,7 +26,6 @@ import io.timecoin.node.finality.handover.LockedTransactions;
 import io.timecoin.node.finality.mempool.Certificates;
 import io.timecoin.node.finality.mempool.Locks;
 import io.timecoin.node.finality.mempool.Mempool;
-import io.timecoin.node.finality.mempool.MempoolAdmission;
 import io.timecoin.node.finality.mempool.Orphans;
 import io.timecoin.node.finality.mempool.PaymentSource;
 import io.timecoin.node.finality.mempool.PendingState.Waiting;
@@ -74,13 +72,13 @@ public final class Finality {
     private final Rebroadcaster rebroadcaster;
     private final SpendableOutputs outputs;
     private final FinalityNotifier announcements;
-    private final MempoolAdmission admission;
     private final LockHandover handover;
     private final Approvals approvals;
     private final ApprovalProbe probe;
     private final DoubleApprovalDetector doubles;
     private final Certificates certificates;
     private final Certifier certifier;
+    private final TransactionIntake intake;
     private final BackPressure backPressure;
     private long set;
 
@@ -102,7 +100,6 @@ public final class Finality {
         this.rebroadcaster = new Rebroadcaster(chain, pool, orphans, certificates, step);
         this.outputs = new SpendableOutputs(chain, pool, locks);
         this.announcements = new FinalityNotifier(chain, outputs, step);
-        this.admission = new MempoolAdmission(chain, rules, pool, outputs, orphans);
         this.handover =
                 new LockHandover(
                         chain,
@@ -120,6 +117,20 @@ public final class Finality {
                         chain, rules.chainId(), own, pool, locks, handover, step, this::approved);
         this.certifier =
                 new Certifier(chain, rules, pool, orphans, outputs, approvals, certificates, step);
+        this.intake =
+                new TransactionIntake(
+                        chain,
+                        rules,
+                        stored,
+                        pool,
+                        confirmed,
+                        orphans,
+                        outputs,
+                        early,
+                        certificates,
+                        doubles,
+                        certifier,
+                        step);
     }
 
     /** Handles an event and returns the effects to perform, in order. */
@@ -130,9 +141,9 @@ public final class Finality {
             case FinalityEvent.Submitted(long ticket, Transaction transaction) ->
                     step.add(
                             new FinalityEffect.Answer(
-                                    ticket, admit(transaction, PaymentSource.CLIENT, true)));
+                                    ticket, intake.admit(transaction, PaymentSource.CLIENT, true)));
             case FinalityEvent.Gossiped(Transaction transaction, boolean relay) -> {
-                admit(transaction, PaymentSource.PEER, relay);
+                intake.admit(transaction, PaymentSource.PEER, relay);
                 handover.onTransaction(transaction.txid(), transaction);
             }
             case FinalityEvent.Approved(ApprovalBatch batch) -> approved(batch);
@@ -228,88 +239,18 @@ public final class Finality {
     private void start() {
         for (Transaction transaction :
                 TopologicalSort.sort(Mempool.asManyAsFit(stored.pending()))) {
-            admit(transaction, PaymentSource.STORE, false);
+            intake.admit(transaction, PaymentSource.STORE, false);
             pool.find(transaction.txid()).ifPresent(PendingTransaction::restoreLock);
         }
         handover.start();
         step.add(new FinalityEffect.Arm(FinalityTimer.RESEND, RESEND_INTERVAL));
     }
 
-    private SubmissionOutcome admit(Transaction transaction, PaymentSource origin, boolean relay) {
-        Hash txid = transaction.txid();
-        Optional<PendingTransaction> known = pool.find(txid);
-        if (known.isPresent() || confirmed.contains(txid)) {
-            boolean isFinal = known.map(PendingTransaction::isFinal).orElse(true);
-            return new SubmissionOutcome.Accepted(txid, isFinal);
-        }
-        Optional<SubmissionOutcome> busy =
-                origin == PaymentSource.CLIENT ? admission.checkLoad() : Optional.empty();
-        return busy.isPresent() ? busy.get() : admitNew(transaction, origin, relay);
-    }
-
-    private SubmissionOutcome admitNew(
-            Transaction transaction, PaymentSource origin, boolean relay) {
-        Hash txid = transaction.txid();
-        doubles.check(transaction, txid);
-        boolean isOutsideBlocks = outputs.isOutsideBlocks(transaction);
-        Optional<FinalityCertificate> kept =
-                isOutsideBlocks ? certificates.findPending(txid) : certificates.find(txid);
-        boolean isFinal =
-                origin == PaymentSource.CERTIFICATE
-                        || kept.isPresent()
-                        || early.voters(txid).size() >= chain.members().quorum();
-        if (isFinal && !isOutsideBlocks && stored.isInBlock(txid)) {
-            early.take(txid);
-            return new SubmissionOutcome.Accepted(txid, true);
-        }
-        if (isFinal) {
-            dropConflicts(transaction, txid);
-        }
-        Optional<SubmissionOutcome> malformed = admission.checkWellFormed(transaction);
-        if (malformed.isPresent()) {
-            return malformed.get();
-        }
-        PendingTransaction pending = new PendingTransaction(transaction, txid, step.now());
-        Optional<SubmissionOutcome> refusal = admission.check(pending, origin, isFinal);
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        for (PendingTransaction orphan : pool.conflicts(txid, transaction.spends())) {
-            certifier.drop(orphan, "an input is unknown, and " + txid + " spends another");
-        }
-        pool.add(pending);
-        if (pending.state() instanceof Waiting
-                && !outputs.areAvailableOrPending(transaction.spends())) {
-            orphans.add(pending);
-        }
-        for (ApprovalBatch.Entry approval : early.take(txid)) {
-            pool.count(pending, approval);
-        }
-        kept.ifPresent(proof -> pending.restoreCertificate(proof, proof.set() == chain.set()));
-        if (relay) {
-            step.add(new FinalityEffect.Relay(transaction));
-        }
-        if (origin != PaymentSource.STORE) {
-            announcements.accepted(pending);
-        } else if (pending.isCertificateStored()) {
-            // Its locks are on disk too, so a restart with a full mempool rewrites nothing.
-            pending.approve();
-        }
-        certifier.advance(pending);
-        return new SubmissionOutcome.Accepted(txid, pending.isFinal());
-    }
-
-    private void dropConflicts(Transaction transaction, Hash txid) {
-        pool.conflicts(txid, transaction.spends()).stream()
-                .filter(rival -> !rival.isFinal())
-                .forEach(rival -> certifier.drop(rival, "a quorum has approved " + txid));
-    }
-
     /** Readmits a transaction that the previous set approved or may have approved, so the new set approves it. */
     private void readmit(Transaction transaction) {
         Hash txid = transaction.txid();
-        dropConflicts(transaction, txid);
-        admit(transaction, PaymentSource.PEER, false);
+        intake.dropConflicts(transaction, txid);
+        intake.admit(transaction, PaymentSource.PEER, false);
         pool.find(txid).ifPresent(certifier::advance);
     }
 
@@ -352,10 +293,10 @@ public final class Finality {
         body.ifPresent(known -> handover.onTransaction(txid, known));
         if (certificate.set() != chain.set()) {
             handover.onCertificate(certificate, body);
-            body.ifPresent(known -> admit(known, PaymentSource.PEER, false));
+            body.ifPresent(known -> intake.admit(known, PaymentSource.PEER, false));
             return;
         }
-        body.ifPresent(known -> admit(known, PaymentSource.CERTIFICATE, false));
+        body.ifPresent(known -> intake.admit(known, PaymentSource.CERTIFICATE, false));
         pool.find(txid)
                 .filter(pending -> !pending.isCertified())
                 .ifPresent(pending -> {
