@@ -3,6 +3,7 @@ package io.timecoin.node.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.consensus.TimedSimulation.Conditions;
+import io.timecoin.node.simulation.Seeds;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

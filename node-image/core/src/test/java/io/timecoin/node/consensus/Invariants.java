@@ -1,5 +1,7 @@
 package io.timecoin.node.consensus;
 
+import static io.timecoin.node.simulation.Violation.require;
+
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.certificate.commit.ConsensusVerifier;
 import io.timecoin.node.certificate.commit.HeightContext;
@@ -9,6 +11,7 @@ import io.timecoin.node.certificate.commit.Verification;
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.simulation.Violation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -33,14 +36,6 @@ final class Invariants {
         return Optional.ofNullable(decided.get(height));
     }
 
-    static final class Breach extends AssertionError {
-        private static final long serialVersionUID = 1L;
-
-        Breach(String message) {
-            super(message);
-        }
-    }
-
     void decided(HeightContext context, Block block, CommitCertificate certificate) {
         Hash first = decided.computeIfAbsent(block.height(), height -> block.hash());
         require(first.equals(block.hash()), "two blocks are decided at height " + block.height());
@@ -63,7 +58,7 @@ final class Invariants {
                 switch (message) {
                     case Vote vote -> vote.phase();
                     case Proposal _ -> "proposal";
-                    case CommitCertificate _ -> throw new Breach("nobody signs a certificate");
+                    case CommitCertificate _ -> throw new Violation("nobody signs a certificate");
                 };
         once(new Signing(member, message.height(), message.round(), kind), message);
     }
@@ -72,11 +67,5 @@ final class Invariants {
         require(
                 signed.computeIfAbsent(place, p -> content).equals(content),
                 "a member signs twice: " + place);
-    }
-
-    static void require(boolean holds, String breach) {
-        if (!holds) {
-            throw new Breach(breach);
-        }
     }
 }

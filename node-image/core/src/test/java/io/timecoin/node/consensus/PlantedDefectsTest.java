@@ -3,6 +3,8 @@ package io.timecoin.node.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.consensus.TimedSimulation.Conditions;
+import io.timecoin.node.simulation.Seeds;
+import io.timecoin.node.simulation.Violation;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +26,8 @@ class PlantedDefectsTest {
         "QUORUM_OF_HALF, 5, 1, two blocks are decided"
     })
     void breachesOfSafetyAreFound(Defect defect, int size, int faulty, String breach) {
-        Invariants.Breach found =
-                Seeds.firstBreach(
+        Violation found =
+                Seeds.firstViolation(
                         SEEDS,
                         seed ->
                                 new AsynchronousSimulation(seed, size, faulty, 1, defect, false)
@@ -43,8 +45,8 @@ class PlantedDefectsTest {
         Conditions conditions =
                 new Conditions(size, 0, dead, 1, Duration.ofSeconds(15), LOSS_PERCENT, 30);
 
-        Invariants.Breach found =
-                Seeds.firstBreach(
+        Violation found =
+                Seeds.firstViolation(
                         SEEDS,
                         seed ->
                                 new TimedSimulation(

@@ -15,6 +15,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
+import io.timecoin.node.simulation.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,7 @@ final class SimulatedMember {
         return switch (ConsensusRecord.fromBytes(bytes)) {
             case ConsensusRecord.ReadResult.Restored(ConsensusRecord record) -> record;
             case ConsensusRecord.ReadResult.Corrupt(String sentence) ->
-                    throw new Invariants.Breach(sentence);
+                    throw new Violation(sentence);
         };
     }
 
@@ -278,7 +279,7 @@ final class SimulatedMember {
                             chain.get((int) certificate.height() - 1).block(),
                             certificate);
             case ConsensusEffect.FoundEvidence _ -> {}
-            case ConsensusEffect.Halted(String sentence) -> throw new Invariants.Breach(sentence);
+            case ConsensusEffect.Halted(String sentence) -> throw new Violation(sentence);
         }
     }
 

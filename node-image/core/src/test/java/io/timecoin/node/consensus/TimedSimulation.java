@@ -3,11 +3,12 @@ package io.timecoin.node.consensus;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
+import io.timecoin.node.simulation.Violation;
+import io.timecoin.node.simulation.VirtualClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
@@ -35,8 +36,6 @@ final class TimedSimulation implements World {
             int lossPercent,
             int linkMillis) {}
 
-    private record Event(long atMillis, long order, Runnable action) {}
-
     private static final int LIE_EVERY_MILLIS = 40;
     private static final int LONGEST_LATENCY_MILLIS = 1_500;
     private static final int LONGEST_SKEW_MILLIS = 1_000;
@@ -47,13 +46,9 @@ final class TimedSimulation implements World {
     private final boolean digesting;
     private final List<SimulatedMember> honest = new ArrayList<>();
     private final List<ByzantineMember> liars = new ArrayList<>();
-    private final PriorityQueue<Event> events =
-            new PriorityQueue<>(
-                    Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order));
+    private final VirtualClock clock = new VirtualClock(Instant.EPOCH);
     private int[] side;
     private boolean calm;
-    private long now;
-    private long scheduled;
     private Hash digest = Hash.ZERO;
 
     TimedSimulation(long seed, Conditions conditions, Defect defect, boolean digesting) {
@@ -93,14 +88,12 @@ final class TimedSimulation implements World {
             after(0, this::lie);
         }
         while (!isFinished()) {
-            Event next = events.remove();
-            now = next.atMillis;
-            next.action.run();
-            Invariants.require(
-                    now <= stormEnds + bound.toMillis(),
+            clock.runNext();
+            Violation.require(
+                    millis() <= stormEnds + bound.toMillis(),
                     "no progress: " + honest.stream().map(SimulatedMember::view).toList());
         }
-        return now - stormEnds;
+        return millis() - stormEnds;
     }
 
     private boolean isFinished() {
@@ -216,11 +209,16 @@ final class TimedSimulation implements World {
     @Override
     public void observe(int member, ConsensusEffect effect) {
         if (digesting) {
-            digest = Sha256.hash(digest.bytes(), Bytes.utf8(now + " " + member + " " + effect));
+            digest =
+                    Sha256.hash(digest.bytes(), Bytes.utf8(millis() + " " + member + " " + effect));
         }
     }
 
     private void after(long millis, Runnable action) {
-        events.add(new Event(now + millis, scheduled++, action));
+        clock.after(Duration.ofMillis(millis), action);
+    }
+
+    private long millis() {
+        return clock.now().toEpochMilli();
     }
 }

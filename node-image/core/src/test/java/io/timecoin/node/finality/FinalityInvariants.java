@@ -1,5 +1,7 @@
 package io.timecoin.node.finality;
 
+import static io.timecoin.node.simulation.Violation.require;
+
 import io.timecoin.node.certificate.finality.ApprovalBatch;
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
@@ -117,20 +119,5 @@ final class FinalityInvariants {
     /** Transactions that could be proven final. */
     int certificates() {
         return kept.size();
-    }
-
-    private static void require(boolean holds, String sentence) {
-        if (!holds) {
-            throw new Broken(sentence);
-        }
-    }
-
-    /** An invariant does not hold. */
-    static final class Broken extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        Broken(String sentence) {
-            super(sentence);
-        }
     }
 }

@@ -2,8 +2,8 @@ package io.timecoin.node.finality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.OptionalLong;
-import java.util.stream.LongStream;
+import io.timecoin.node.simulation.Seeds;
+import io.timecoin.node.simulation.Violation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,19 +62,8 @@ class FinalitySimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag("slow")
     void aPlantedMistakeIsFound(FinalityDefect defect) {
-        OptionalLong found =
-                LongStream.range(0, BUDGET).filter(seed -> breaks(seed, defect)).findFirst();
-
-        assertThat(found).isPresent();
-    }
-
-    private static boolean breaks(long seed, FinalityDefect defect) {
-        try {
-            run(seed, defect, defect.course());
-            return false;
-        } catch (FinalityInvariants.Broken e) {
-            return true;
-        }
+        assertThat(Seeds.firstViolation(BUDGET, seed -> run(seed, defect, defect.course())))
+                .isNotNull();
     }
 
     private static FinalityWorld run(long seed, FinalityDefect defect, Course course) {
@@ -82,8 +71,8 @@ class FinalitySimulationTest {
         try {
             world.run(STEPS);
             world.settle();
-        } catch (FinalityInvariants.Broken e) {
-            throw new FinalityInvariants.Broken("seed " + seed + ": " + e.getMessage());
+        } catch (Violation e) {
+            throw new Violation("seed " + seed + ": " + e.getMessage());
         }
         return world;
     }

@@ -9,13 +9,12 @@ import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.PeerEffect;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.node.simulation.VirtualClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.BiPredicate;
 
@@ -24,20 +23,14 @@ final class PeerSimulation {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
     private static final Duration UNREACHABLE = Duration.ofSeconds(3);
 
-    private record Scheduled(Instant at, long order, Runnable action) {}
-
     final StubSignatures keys = new StubSignatures();
     final List<SimulatedNode> nodes = new ArrayList<>();
+    final VirtualClock clock = new VirtualClock(START);
     final Random random;
 
     private final PeerSettings settings;
     private final Duration maxLatency;
-    private final PriorityQueue<Scheduled> queue =
-            new PriorityQueue<>(
-                    Comparator.comparing(Scheduled::at).thenComparingLong(Scheduled::order));
     private BiPredicate<SimulatedNode, SimulatedNode> canDial = (from, to) -> true;
-    private Instant now = START;
-    private long order;
     private Hash digest = Hash.ZERO;
 
     PeerSimulation(long seed, int size, PeerSettings settings, Duration maxLatency) {
@@ -57,26 +50,12 @@ final class PeerSimulation {
     /** Starts every node at some moment of the first span. */
     void startAll(Duration within) {
         for (SimulatedNode node : nodes) {
-            after(randomUpTo(within), node::start);
+            clock.after(randomUpTo(within), node::start);
         }
     }
 
     void run(Duration duration) {
-        Instant end = now.plus(duration);
-        while (!queue.isEmpty() && !queue.peek().at().isAfter(end)) {
-            Scheduled next = queue.remove();
-            now = next.at();
-            next.action().run();
-        }
-        now = end;
-    }
-
-    void after(Duration delay, Runnable action) {
-        queue.add(new Scheduled(now.plus(delay), order++, action));
-    }
-
-    Instant now() {
-        return now;
+        clock.run(duration);
     }
 
     PeerSettings settings() {
@@ -117,7 +96,7 @@ final class PeerSimulation {
     }
 
     void record(SimulatedNode node, PeerEffect effect) {
-        digest = Sha256.hash(digest.bytes(), Bytes.utf8(now + node.name + effect));
+        digest = Sha256.hash(digest.bytes(), Bytes.utf8(clock.now() + node.name + effect));
     }
 
     void dial(SimulatedNode from, int life, PeerAddress address) {
@@ -127,16 +106,16 @@ final class PeerSimulation {
                         .findFirst()
                         .orElseThrow();
         if (!canDial.test(from, to)) {
-            after(UNREACHABLE, () -> from.dialFailed(life, address, "timed out"));
+            clock.after(UNREACHABLE, () -> from.dialFailed(life, address, "timed out"));
             return;
         }
-        after(
+        clock.after(
                 latency(),
                 () -> {
                     if (to.isUp()) {
                         new SimulatedLink(this, from, life, to).open(address);
                     } else {
-                        after(latency(), () -> from.dialFailed(life, address, "refused"));
+                        clock.after(latency(), () -> from.dialFailed(life, address, "refused"));
                     }
                 });
     }

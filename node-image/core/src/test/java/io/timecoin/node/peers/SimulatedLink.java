@@ -5,9 +5,9 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
+import io.timecoin.node.simulation.OrderedLink;
 import io.timecoin.node.wire.Message;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 
 /** One connection between two simulated nodes: in order in each direction, until it breaks. */
@@ -17,15 +17,16 @@ final class SimulatedLink {
         final SimulatedLink link;
         final SimulatedNode node;
         final int life;
+        private final OrderedLink inbound;
         ConnectionId id = new ConnectionId(0);
         boolean open;
         private boolean encrypts;
-        private Instant lastArrival = Instant.MIN;
 
         private End(SimulatedLink link, SimulatedNode node, int life) {
             this.link = link;
             this.node = node;
             this.life = life;
+            this.inbound = new OrderedLink(link.simulation.clock);
         }
     }
 
@@ -89,7 +90,7 @@ final class SimulatedLink {
     /** The network ends the connection: each side sees it at some time. */
     void cut() {
         for (End end : List.of(dialler, acceptor)) {
-            simulation.after(
+            simulation.clock.after(
                     simulation.randomUpTo(Duration.ofSeconds(1)),
                     () -> end.node.closed(end, "reset"));
         }
@@ -117,12 +118,8 @@ final class SimulatedLink {
     }
 
     private void deliver(End to, Runnable arrival) {
-        if (silent) {
-            return;
+        if (!silent) {
+            to.inbound.send(simulation.latency(), arrival);
         }
-        Instant at = simulation.now().plus(simulation.latency());
-        Instant inOrder = at.isAfter(to.lastArrival) ? at : to.lastArrival.plusNanos(1);
-        to.lastArrival = inOrder;
-        simulation.after(Duration.between(simulation.now(), inOrder), arrival);
     }
 }

@@ -12,8 +12,11 @@ import io.timecoin.node.peers.api.LocalNode;
 import io.timecoin.node.peers.api.PeerEffect;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.peers.api.PeerReport;
+import io.timecoin.node.peers.api.PeerTimer;
 import io.timecoin.node.peers.api.PeersSnapshot;
+import io.timecoin.node.simulation.Timers;
 import io.timecoin.node.wire.Message;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -28,11 +31,10 @@ final class SimulatedNode {
 
     private final PeerSimulation simulation;
     private final SortedMap<ConnectionId, End> ends = new TreeMap<>();
-    private final SortedMap<String, Integer> timers = new TreeMap<>();
+    private final Timers<PeerTimer> timers;
     private final SortedMap<NodeId, ConnectionId> announced = new TreeMap<>();
     private Optional<PeerTable> table = Optional.empty();
     private int life;
-    private int armed;
     private long nextConnection = 1;
     private int announcements;
 
@@ -41,6 +43,7 @@ final class SimulatedNode {
         this.name = name;
         this.address = address;
         this.signer = simulation.keys.signer(name);
+        this.timers = new Timers<>(simulation.clock);
     }
 
     /** Begins a new life, unless the node is up. */
@@ -56,7 +59,7 @@ final class SimulatedNode {
                         "1.0.0",
                         "Testnet",
                         Hash.ZERO,
-                        simulation.now().toEpochMilli(),
+                        simulation.clock.now().toEpochMilli(),
                         List.of(),
                         Optional.of(address));
         table =
@@ -157,7 +160,7 @@ final class SimulatedNode {
     }
 
     private void step(PeerEvent event) {
-        for (PeerEffect effect : table.orElseThrow().step(event, simulation.now())) {
+        for (PeerEffect effect : table.orElseThrow().step(event, simulation.clock.now())) {
             simulation.record(this, effect);
             perform(effect);
         }
@@ -185,26 +188,12 @@ final class SimulatedNode {
                     end.link.close(end, "closed by peer");
                 }
             }
-            case PeerEffect.Arm arm -> arm(arm);
+            case PeerEffect.Arm(PeerTimer timer, Duration delay) ->
+                    timers.arm(timer, delay, () -> step(new PeerEvent.TimerFired(timer)));
             case PeerEffect.PeerReady ready -> announce(ready);
             case PeerEffect.PeerGone gone -> withdraw(gone);
             case PeerEffect.Deliver _, PeerReport _ -> {}
         }
-    }
-
-    private void arm(PeerEffect.Arm arm) {
-        int number = ++armed;
-        int armedInLife = life;
-        timers.put(arm.timer().toString(), number);
-        simulation.after(
-                arm.delay(),
-                () -> {
-                    boolean latest =
-                            armedInLife == life && timers.remove(arm.timer().toString(), number);
-                    if (table.isPresent() && latest) {
-                        step(new PeerEvent.TimerFired(arm.timer()));
-                    }
-                });
     }
 
     private void announce(PeerEffect.PeerReady ready) {

@@ -1,10 +1,15 @@
 package io.timecoin.node.shutdown;
 
+import static io.timecoin.node.simulation.Violation.require;
+
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.StubSignatures;
+import io.timecoin.node.simulation.OrderedLink;
+import io.timecoin.node.simulation.Timers;
+import io.timecoin.node.simulation.VirtualClock;
 import io.timecoin.node.wire.StopMessage;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -32,19 +36,11 @@ final class ShutdownSimulation {
     private static final int LONGEST_STUCK = 12_000;
     private static final int LONGEST_STOP = 1_500;
 
-    private record Planned(long at, long number, Runnable action) implements Comparable<Planned> {
-        @Override
-        public int compareTo(Planned other) {
-            int byTime = Long.compare(at, other.at);
-            return byTime == 0 ? Long.compare(number, other.number) : byTime;
-        }
-    }
-
     /** One masternode: its machine while the process runs, and what it sees of the others. */
     private static final class Node {
         final PublicKey key;
-        final Map<ShutdownTimer, Long> timers = new HashMap<>();
-        final Map<Node, Long> arrivals = new HashMap<>();
+        final Timers<ShutdownTimer> timers;
+        final Map<Node, OrderedLink> links = new HashMap<>();
         final TreeSet<PublicKey> connected = new TreeSet<>();
         Optional<ShutdownCoordinator> machine = Optional.empty();
         boolean told;
@@ -53,27 +49,25 @@ final class ShutdownSimulation {
         int agreedInLife;
         long diedAt = Long.MIN_VALUE / 2;
 
-        Node(PublicKey key) {
+        Node(PublicKey key, VirtualClock clock) {
             this.key = key;
+            this.timers = new Timers<>(clock);
         }
     }
 
-    private final PriorityQueue<Planned> plan = new PriorityQueue<>();
+    private final VirtualClock clock = new VirtualClock(START);
     private final List<Node> nodes = new ArrayList<>();
     private final MemberSet members;
     private final Random random;
     private final ShutdownDefect defect;
     private boolean quiet;
-    private long now;
-    private long planned;
-    private Optional<String> violation = Optional.empty();
 
     ShutdownSimulation(long seed, ShutdownDefect defect) {
         this.random = new Random(seed);
         this.defect = defect;
         StubSignatures keys = new StubSignatures();
         for (int i = random.nextInt(4, 9); i > 0; i--) {
-            nodes.add(new Node(keys.signer("masternode " + i).publicKey()));
+            nodes.add(new Node(keys.signer("masternode " + i).publicKey(), clock));
         }
         members =
                 new MemberSet(
@@ -85,7 +79,7 @@ final class ShutdownSimulation {
     }
 
     /** Owners stop theirs at any time while links are stuck and processes die; then all stop at one moment. */
-    Optional<String> run() {
+    void run() {
         nodes.forEach(this::start);
         runFor(ShutdownCoordinator.GRANT_TTL.toMillis() + 1);
         for (int i = 0; i < 60; i++) {
@@ -101,24 +95,15 @@ final class ShutdownSimulation {
         runFor(60_000);
         nodes.forEach(this::tell);
         runFor(25_000);
-        return violation.or(() ->
-                nodes.stream().anyMatch(node -> node.told)
-                        ? Optional.of("somebody still waits")
-                        : Optional.empty());
+        require(nodes.stream().noneMatch(node -> node.told), "a masternode still waits to stop");
     }
 
     private void runFor(long millis) {
-        long end = now + millis;
-        while (violation.isEmpty() && !plan.isEmpty() && plan.peek().at() <= end) {
-            Planned next = plan.remove();
-            now = next.at();
-            next.action().run();
-        }
-        now = end;
+        clock.run(Duration.ofMillis(millis));
     }
 
-    private void after(long millis, Runnable action) {
-        plan.add(new Planned(now + millis, planned++, action));
+    private long millis() {
+        return clock.now().toEpochMilli();
     }
 
     private void start(Node node) {
@@ -149,7 +134,7 @@ final class ShutdownSimulation {
         node.told = false;
         node.timers.clear();
         node.connected.clear();
-        node.diedAt = dies ? now : node.diedAt;
+        node.diedAt = dies ? millis() : node.diedAt;
         int life = node.life;
         for (Node other : nodes) {
             if (other != node) {
@@ -164,16 +149,16 @@ final class ShutdownSimulation {
                         });
             }
         }
-        after(random.nextInt(LONGEST_STOP), () -> start(node));
+        clock.after(Duration.ofMillis(random.nextInt(LONGEST_STOP)), () -> start(node));
     }
 
     private void deliver(Node from, Node to, Runnable arrival) {
         boolean stuck = !quiet && random.nextInt(12) == 0;
-        long earliest = now + (stuck ? random.nextInt(LONGEST_STUCK) : random.nextInt(1, 100));
-        long at = from.arrivals.merge(to, earliest, Math::max);
+        int latency = stuck ? random.nextInt(LONGEST_STUCK) : random.nextInt(1, 100);
+        OrderedLink link = from.links.computeIfAbsent(to, _ -> new OrderedLink(clock));
         int life = to.life;
-        after(
-                at - now,
+        link.send(
+                Duration.ofMillis(latency),
                 () -> {
                     if (to.life == life && to.machine.isPresent()) {
                         arrival.run();
@@ -183,7 +168,7 @@ final class ShutdownSimulation {
 
     private void step(Node node, ShutdownEvent event) {
         node.machine
-                .map(machine -> machine.step(event, around(node), START.plusMillis(now)))
+                .map(machine -> machine.step(event, around(node), clock.now()))
                 .ifPresent(effects -> effects.forEach(effect -> perform(node, effect)));
     }
 
@@ -195,7 +180,11 @@ final class ShutdownSimulation {
         switch (effect) {
             case ShutdownEffect.Send(List<PublicKey> to, StopMessage intended) ->
                     defect.insteadOf(intended).ifPresent(message -> send(node, to, message));
-            case ShutdownEffect.Arm(ShutdownTimer timer, Duration after) -> arm(node, timer, after);
+            case ShutdownEffect.Arm(ShutdownTimer timer, Duration after) ->
+                    node.timers.arm(
+                            timer,
+                            defect.insteadOf(timer, after),
+                            () -> step(node, new ShutdownEvent.TimerFired(timer)));
             case ShutdownEffect.Wait _, ShutdownEffect.Probe _ -> {}
             case ShutdownEffect.Stop _ -> {
                 end(node, false);
@@ -216,25 +205,14 @@ final class ShutdownSimulation {
                         () -> step(other, new ShutdownEvent.Received(from.key, message))));
     }
 
-    private void arm(Node node, ShutdownTimer timer, Duration after) {
-        long number = planned;
-        node.timers.put(timer, number);
-        after(
-                defect.insteadOf(timer, after).toMillis(),
-                () -> {
-                    if (node.timers.remove(timer, number)) {
-                        step(node, new ShutdownEvent.TimerFired(timer));
-                    }
-                });
-    }
-
     /** A process cannot know who has the yes of the one before it. */
     private void checkYes(Node giver) {
-        if (giver.agreedInLife != giver.life
-                && now - giver.agreedAt < ShutdownCoordinator.REQUEST_TIMEOUT.toMillis()) {
-            violation = Optional.of("a yes is given while one of an earlier start may be in use");
-        }
-        giver.agreedAt = now;
+        require(
+                giver.agreedInLife == giver.life
+                        || millis() - giver.agreedAt
+                                >= ShutdownCoordinator.REQUEST_TIMEOUT.toMillis(),
+                "a shutdown is granted while a grant from before the restart may be in use");
+        giver.agreedAt = millis();
         giver.agreedInLife = giver.life;
     }
 
@@ -243,10 +221,9 @@ final class ShutdownSimulation {
         long others =
                 nodes.stream()
                         .filter(node -> node != gone)
-                        .filter(node -> node.machine.isPresent() || node.diedAt >= now - A_MOMENT)
+                        .filter(node ->
+                                node.machine.isPresent() || node.diedAt >= millis() - A_MOMENT)
                         .count();
-        if (others < members.quorum()) {
-            violation = Optional.of(others + " of " + members.quorum() + " are there");
-        }
+        require(others >= members.quorum(), others + " remain for a quorum of " + members.quorum());
     }
 }

@@ -1,0 +1,45 @@
+package io.timecoin.node.simulation;
+
+import java.util.function.LongConsumer;
+
+/** Runs a simulation with successive seeds, and reports how to repeat a failure. */
+public final class Seeds {
+    private Seeds() {}
+
+    /** Runs this many seeds, unless {@code simulation.seeds} sets their number or {@code simulation.seed} picks one. */
+    public static void forEach(int seeds, LongConsumer run) {
+        forEach("simulation.seeds", seeds, run);
+    }
+
+    /** The same, with another system property for the number of seeds. */
+    public static void forEach(String property, int seeds, LongConsumer run) {
+        Long single = Long.getLong("simulation.seed");
+        if (single != null) {
+            run.accept(single);
+            return;
+        }
+        int count = Integer.getInteger(property, seeds);
+        for (long seed = 0; seed < count; seed++) {
+            try {
+                run.accept(seed);
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(
+                        "seed %d: %s; repeat it with -Dsimulation.seed=%d"
+                                .formatted(seed, e.getMessage(), seed),
+                        e);
+            }
+        }
+    }
+
+    /** Returns the first violation that a planted defect causes, and fails if none of the seeds finds one. */
+    public static Violation firstViolation(int seeds, LongConsumer run) {
+        for (long seed = 0; seed < seeds; seed++) {
+            try {
+                run.accept(seed);
+            } catch (Violation found) {
+                return found;
+            }
+        }
+        throw new AssertionError("no violation in " + seeds + " seeds");
+    }
+}
