@@ -16,10 +16,7 @@ import java.util.HashSet;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/**
- * The core decides by its input alone: the same events give the same effects on every machine
- * (node-image/FAULTS.md).
- */
+/** The core is deterministic: the same events give the same effects on every machine (node-image/FAULTS.md). */
 class CorePurityTest {
     private static final JavaClasses CORE =
             new ClassFileImporter()

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A run without time: any message on its way may be delivered, lost or repeated now, any timer may fire now, anyone may
- * crash now (node-image/FAULTS.md). It looks for breaches of safety only.
+ * Simulates an asynchronous network: at each turn any message may be delivered, lost or duplicated, any timer may fire,
+ * and any member may crash (node-image/FAULTS.md). It checks safety only.
  */
 final class AsynchronousSimulation implements World {
     /** Messages on their way, each once; beyond this one of them is lost. */

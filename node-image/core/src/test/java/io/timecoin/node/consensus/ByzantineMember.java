@@ -17,8 +17,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * A faulty member that aims: it sees all that is sent, tells each receiver what suits it, signs whatever helps, steals
- * proofs of lock and invents others. It has no key but its own.
+ * An adaptive Byzantine member. It sees all traffic, equivocates, and replays or forges proofs of lock, but holds only
+ * its own key.
  */
 final class ByzantineMember {
     /** Sent messages that it remembers, the latest. */

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a faulty member cannot make a node do: keep without end, or sign twice. */
+/** A faulty member cannot make a node use unbounded memory or double-sign. */
 class ConsensusBoundsTest {
     private final TestNetwork network = new TestNetwork(4);
     private final HeightContext context = network.first();

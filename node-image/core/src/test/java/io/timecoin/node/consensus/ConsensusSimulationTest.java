@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whole networks of the real {@link HeightConsensus}. A failure names its seed; {@code -Dsimulation.seed=…} runs that one
- * alone, and {@code -Dsimulation.seeds=…} raises the number of runs of each kind.
+ * Simulates networks of the real {@link HeightConsensus}. A failure names its seed; {@code -Dsimulation.seed=…} runs
+ * only that one, and {@code -Dsimulation.seeds=…} sets the number of seeds.
  */
 class ConsensusSimulationTest {
     private static final int TURNS = 2_500;

@@ -4,7 +4,7 @@ import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.Verified;
 import java.util.OptionalInt;
 
-/** What is planted around every honest member of a run, so that the simulation can show that it would notice. */
+/** The defects that can be planted in every honest member, to show that the simulation finds them. */
 enum Defect {
     NONE,
     NO_LOCK_RULE,

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A member that takes the votes of more than half for those of all: it signs for the others. */
+/** Imitates a quorum of only a majority: once more than half have voted, it forges the other votes. */
 final class HalfQuorum {
     private record Content(long height, int round, VoteStep phase, VoteTarget choice) {}
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What surrounds the rounds: lacking blocks, resends, evidence, certificates, restarts. */
+/** Tests missing blocks, resends, evidence, certificates and restarts within a height. */
 class HeightConsensusTest extends OneHeight {
     @Test
     void aBlockThatAQuorumVotesForAndThatIsLackingIsAskedForUntilItComes() {

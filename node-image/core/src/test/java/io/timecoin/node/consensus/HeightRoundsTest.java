@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Each rule of the rounds by itself. Lines are of arXiv 1807.04938, Algorithm 1. */
+/** Tests each round rule in isolation. Line numbers refer to Algorithm 1 of arXiv 1807.04938. */
 class HeightRoundsTest extends OneHeight {
     @Test
     void theLeaderBuildsABlockAndPersistsItsProposalBeforeItSendsIt() { // lines 14 to 19

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What holds in every run whatever the network does (consensus.md, Guarantees); a breach ends the run. */
+/** Checks the safety properties of every run (consensus.md, Guarantees). */
 final class Invariants {
     private record Signing(int member, long height, int round, Object phase) {}
 

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A height with four members, q = 3, n − q + 1 = 2, and the words in which its tests speak. */
+/** A test fixture for one height with four members: q = 3 and n − q + 1 = 2. */
 abstract class OneHeight {
     final TestNetwork network = new TestNetwork(4);
     final HeightContext context = network.first();

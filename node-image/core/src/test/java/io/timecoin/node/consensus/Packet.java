@@ -4,7 +4,7 @@ import io.timecoin.node.certificate.commit.MemberMessage;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Hash;
 
-/** What simulated members send one another. */
+/** A message between simulated members. */
 sealed interface Packet {
     record Said(MemberMessage message) implements Packet {}
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The simulation is only worth what it finds: wrong rules are planted one at a time (node-image/FAULTS.md). */
+/** The simulations find each planted consensus defect (node-image/FAULTS.md). */
 @Tag("slow")
 class PlantedDefectsTest {
     private static final int SEEDS = 4_000;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** An honest member that runs the real {@link HeightConsensus}, height after height, on a disk that outlives it. */
+/** An honest member that runs the real {@link HeightConsensus} for successive heights. Its disk survives crashes. */
 final class SimulatedMember {
     /** Messages of the next height that wait. */
     private static final int EARLY_MAX = 200;

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** A chain id, n members with their keys, and blocks that only consensus looks at. */
+/** Provides a chain id, n members with their keys, and stub blocks. */
 final class TestNetwork {
     static final Hash CHAIN = Sha256.hash(Bytes.utf8("chain"));
 

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A run under a virtual clock: a storm of latency, loss, repetition, partitions, skewed starts and crashes, then calm.
- * What was decided in the storm must agree, and in the calm every member that is up decides the rest within a bound
- * (node-image/FAULTS.md).
+ * Simulates partial synchrony: a storm of latency, loss, duplication, partitions, skewed starts and crashes, then a
+ * calm period. Decisions must always agree, and after the storm every running member must decide the remaining heights
+ * within a bound (node-image/FAULTS.md).
  */
 final class TimedSimulation implements World {
     /**

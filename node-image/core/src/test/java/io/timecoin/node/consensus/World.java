@@ -2,7 +2,7 @@ package io.timecoin.node.consensus;
 
 import java.time.Duration;
 
-/** What surrounds a simulated member: it decides what arrives, and when. */
+/** The network, timers and host of a simulated member, which decide what it receives and when. */
 interface World {
     void send(int from, int to, Packet packet);
 

@@ -1,4 +1,4 @@
-/** Tests of consensus: each rule by itself, and whole networks under a virtual clock and without one. */
+/** Tests each consensus rule in isolation, and whole networks in timed and asynchronous simulations. */
 @NullMarked
 package io.timecoin.node.consensus;
 

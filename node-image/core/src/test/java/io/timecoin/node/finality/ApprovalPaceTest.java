@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-/** One masternode of four that hears nothing of the others: no quorum comes together. */
+/** Tests the batching of approvals at one of four masternodes, which is isolated and so reaches no quorum. */
 class ApprovalPaceTest {
     private final OneApprover world = new OneApprover();
     private final Finality finality = world.finality;

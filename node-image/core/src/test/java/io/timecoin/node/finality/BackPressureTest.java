@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Finality does not outrun blocks: a certified payment fills more than two of the small ones here. */
+/** Finality does not outpace block production. Here one certified payment fills more than two blocks. */
 class BackPressureTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
 

@@ -1,6 +1,6 @@
 package io.timecoin.node.finality;
 
-/** What befalls the masternodes besides lost messages and crashes. */
+/** The membership changes in a run, in addition to lost messages and crashes. */
 enum Course {
     /** Nothing. */
     STEADY,

@@ -1,6 +1,6 @@
 package io.timecoin.node.finality;
 
-/** Mistakes that the simulation must notice (node-image/FAULTS.md), each planted around a masternode that is sound. */
+/** The defects that can be planted in honest masternodes, and that the simulation must find (node-image/FAULTS.md). */
 enum FinalityDefect {
     NONE(Course.STEADY),
     /** A masternode approves whatever comes, also for an output that it has locked. */

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What must hold whatever happens (consensus.md, Guarantees): no two transactions that spend one output may both be
- * certified, only what may be certified is in a block, and what is certified gets into one.
+ * Checks that no two spends of one output are both certified, that blocks contain only certified transactions, and that
+ * every certified transaction reaches a block (consensus.md, Guarantees).
  */
 final class FinalityInvariants {
     private final SimulatedSets sets;

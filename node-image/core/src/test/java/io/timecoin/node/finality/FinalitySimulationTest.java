@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Whatever arrives in whatever order, no output has two certificates, no block carries a spend without one, and every
- * certified transaction is in the chain in the end.
+ * Under any message order, no output has two certificates, no block carries an uncertified spend, and every certified
+ * transaction eventually reaches the chain.
  */
 class FinalitySimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.finality", 20);

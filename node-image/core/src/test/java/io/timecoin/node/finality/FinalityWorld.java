@@ -31,12 +31,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Masternodes, owners who spend coins twice, and a scheduler to which time means nothing: any pending message may come
- * now, twice or never, any timer may fire now, any node may crash and keep only what was on its disk. Of the faulty third
- * of the masternodes each approves everything that it hears of.
+ * Simulates masternodes and double-spending owners on an asynchronous network: any message may be delayed, duplicated
+ * or lost, any timer may fire, and any node may crash and keep only its disk. Byzantine masternodes, fewer than a
+ * third, approve every transaction.
  *
- * <p>Blocks are decided by a stand-in: a block of what one masternode would include is committed when a quorum has no
- * objection, and reaches each masternode at some later time, in order.
+ * <p>Consensus is a stub: a masternode's block is committed unless it lacks a quorum, and reaches each masternode
+ * later, in order.
  */
 final class FinalityWorld {
     static final Hash CHAIN = Sha256.hash(Bytes.utf8("finality simulation"));

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The lock reports that reach a masternode, as a planted mistake makes it understand them. */
+/** Distorts the lock reports that a masternode receives, as a planted defect requires. */
 final class HeardReports {
     private final FinalityDefect defect;
     private final Map<Long, Map<PublicKey, LockReport>> withheld = new TreeMap<>();

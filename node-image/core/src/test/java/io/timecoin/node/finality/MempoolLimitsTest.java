@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The limits on the way of a payment, just below and just above each, at one masternode of four. */
+/** Tests each mempool limit just below and just above its value, at one of four masternodes. */
 class MempoolLimitsTest {
     private static final long SMALL_BLOCK = 256 * 1024;
 

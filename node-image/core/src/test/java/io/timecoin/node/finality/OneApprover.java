@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** One masternode of at first four, a coin and its owner; what the others do a test says. */
+/** A test fixture with one of initially four masternodes, a coin and its owner. Tests script the other masternodes. */
 final class OneApprover {
     static final long COIN = 100_000_000_000_000L;
 

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One masternode of four whose set has changed, and which hears nothing of the others since. */
+/** Tests rebroadcasts at one of four masternodes, which has been isolated since its voter set changed. */
 class RebroadcasterTest {
     private static final int PAYMENTS = 40;
 

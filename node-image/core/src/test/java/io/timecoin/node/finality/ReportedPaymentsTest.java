@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What masternode 0 locks of the payments that masternode 3, honest or not, reports. */
+/** Tests which payments masternode 0 locks when masternode 3, honest or not, reports them. */
 class ReportedPaymentsTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
     private static final int REPORTER = 3;

@@ -27,7 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** One masternode: its state machine while its process runs, its disk always. */
+/** A simulated masternode: the real state machine while its process runs, and a disk that survives crashes. */
 final class SimulatedApprover implements FinalityChain {
     private final FinalityWorld world;
     private final Signer signer;

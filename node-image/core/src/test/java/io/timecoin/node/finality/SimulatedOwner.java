@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Who has the coins, spends some of them twice, and keeps one for the end. */
+/** Owns all coins, double-spends some of them, and keeps one for a final payment. */
 final class SimulatedOwner {
     private static final long COIN = 1_000_000_000;
     private static final int COINS = 12;

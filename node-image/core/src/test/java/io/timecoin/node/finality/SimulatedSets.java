@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The masternodes above each height of a simulated chain; of every set fewer than a third are faulty. */
+/** Holds the voter set after each height of a simulated chain. Fewer than a third of each set are faulty. */
 final class SimulatedSets {
     private final SignatureVerifier signatures;
 

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rows of protocol.md, Reference nodes about what becomes of a transaction, at one masternode of four. */
+/** Tests the transaction faults that protocol.md, Reference nodes lists, at one of four masternodes. */
 class TransactionFaultsTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
 

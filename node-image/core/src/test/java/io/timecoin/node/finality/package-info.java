@@ -1,4 +1,4 @@
-/** Finality alone, under a scheduler to which time means nothing; and its parts one by one. */
+/** Tests the parts of finality in isolation, and whole networks in an asynchronous simulation. */
 @NullMarked
 package io.timecoin.node.finality;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a voter makes of the heartbeats of one standby. */
+/** Tests how a voter tracks the heartbeats of one standby. */
 class StandbyHeartbeatsTest {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Connections that complete their handshake, carry messages and end young. */
+/** Tests connections that complete their handshake and carry messages, but close early. */
 class FlappingTest {
     private static final PeerAddress REFERENCE = PeerAddress.parse("198.51.100.7:24100");
     private static final Duration SECOND = Duration.ofSeconds(1);

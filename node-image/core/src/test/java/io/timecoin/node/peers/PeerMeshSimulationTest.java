@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever the network does, n masternodes end with one connection for each pair, and keep it. */
+/** Despite network faults, n masternodes converge to one stable connection for each pair. */
 class PeerMeshSimulationTest {
     private static final int SIZE = 7;
     private static final int PAIRS = SIZE * (SIZE - 1) / 2;

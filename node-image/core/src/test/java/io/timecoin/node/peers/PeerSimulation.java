@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiPredicate;
 
-/** Many peer tables under one virtual clock and network. Everything follows from the seed. */
+/** Simulates a network of peer tables under a virtual clock. It is deterministic for a seed. */
 final class PeerSimulation {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
     private static final Duration UNREACHABLE = Duration.ofSeconds(3);

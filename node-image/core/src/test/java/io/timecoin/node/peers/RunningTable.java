@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A peer table with a virtual clock, whose effects tests can look at. */
+/** Runs a peer table under a virtual clock and records its effects. */
 public final class RunningTable {
     private record ArmedTimer(PeerTimer timer, Instant at) {}
 

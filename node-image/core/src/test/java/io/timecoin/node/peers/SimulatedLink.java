@@ -10,7 +10,7 @@ import io.timecoin.node.wire.Message;
 import java.time.Duration;
 import java.util.List;
 
-/** One connection between two simulated nodes: in order in each direction, until it breaks. */
+/** A connection between two simulated nodes, which is ordered in each direction until it breaks. */
 final class SimulatedLink {
     /** What one of the two nodes holds of the connection. */
     static final class End {

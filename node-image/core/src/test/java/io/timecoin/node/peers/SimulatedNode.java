@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A peer table with its sockets and timers, which can crash and start again. */
+/** A peer table with its sockets and timers, which can crash and restart. */
 final class SimulatedNode {
     final String name;
     final PeerAddress address;

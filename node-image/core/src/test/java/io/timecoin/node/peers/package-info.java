@@ -1,4 +1,4 @@
-/** Tests of the peer table: each rule by itself, and many tables in a simulated network. */
+/** Tests each rule of the peer table in isolation, and many tables in a simulated network. */
 @NullMarked
 package io.timecoin.node.peers;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One masternode of several that asks whether it may stop, or is asked (consensus.md, Stopping). */
+/** Tests one masternode that requests a shutdown or answers such requests (consensus.md, Stopping). */
 class ShutdownCoordinatorTest {
     private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
     private static final Duration GRACE = Duration.ofMinutes(10);

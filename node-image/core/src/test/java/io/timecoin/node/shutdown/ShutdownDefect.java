@@ -6,7 +6,7 @@ import io.timecoin.node.wire.StopMessage.StopAnswer;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a program could do wrong when masternodes stop. */
+/** The defects that can be planted in coordinated shutdown. */
 enum ShutdownDefect {
     NONE,
     /** It agrees whoever has its yes already. */

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Masternodes of many owners under a virtual clock, with nothing of a node but the questions whether one may stop. Links
- * keep the order of messages and may be stuck for many seconds; whoever stops or dies is started again.
+ * Simulates the shutdown coordinators of independently owned masternodes. Links are ordered but may stall for many
+ * seconds, and a node that stops or crashes is restarted.
  */
 final class ShutdownSimulation {
     private static final Instant START = Instant.parse("2026-12-01T00:00:00Z");

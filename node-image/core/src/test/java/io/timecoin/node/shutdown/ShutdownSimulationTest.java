@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Nobody's maintenance stops the chain, whatever becomes of messages and processes (consensus.md, Stopping). */
+/** Coordinated shutdowns keep a quorum, despite delayed messages and crashes (consensus.md, Stopping). */
 class ShutdownSimulationTest {
     @Test
     void whoeverGoesLeavesAQuorumAndEverybodyGoesInTheEnd() {

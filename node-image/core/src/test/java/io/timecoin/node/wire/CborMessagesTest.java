@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Messages in CBOR, good ones and those of bad peers. */
+/** Tests valid and malformed CBOR messages. */
 class CborMessagesTest {
     private static final String TAG = "d9d9f7";
 

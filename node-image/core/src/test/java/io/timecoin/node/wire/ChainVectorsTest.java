@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Binary forms and hashes against those of the reference. */
+/** Compares binary encodings and hashes with those of the reference node. */
 class ChainVectorsTest {
     @ParameterizedTest
     @MethodSource("transactions")

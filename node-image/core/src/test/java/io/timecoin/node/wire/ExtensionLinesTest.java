@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What we add to protocol v1. */
+/** Tests the extensions to protocol v1. */
 class ExtensionLinesTest {
     private static final PublicKey KEY =
             PublicKey.fromHex("8a88e3dd7409f195fd52db2d3cba5d72ca6709bf1d94121bf3748801b40f6f5c");

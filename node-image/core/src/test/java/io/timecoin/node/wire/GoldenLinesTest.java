@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The codec against lines that the reference wrote, read or refused. */
+/** Tests the codec against lines that the reference node wrote, accepted or rejected. */
 class GoldenLinesTest {
     private static final int MESSAGES_OF_PROTOCOL_V1 = 47;
 

@@ -16,7 +16,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** Lines that no honest node sends. */
+/** Tests malformed and oversized lines. */
 class HostileLinesTest {
     private final MessageCodec codec = new MessageCodec();
 

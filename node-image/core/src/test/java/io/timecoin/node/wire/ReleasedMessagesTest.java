@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Released nodes and those of today understand each other: every message has the bytes that it had. In CBOR a record has
- * names from the day on which it gets a field more; released nodes read it with and without.
+ * Every message keeps its released encoding. In CBOR a record gains field names when it gets an extension field;
+ * released nodes read both forms.
  */
 class ReleasedMessagesTest {
     /** A message a line: as JSON, and in hexadecimal digits as CBOR. Later releases come later. */

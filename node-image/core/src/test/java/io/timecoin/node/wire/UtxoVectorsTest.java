@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Outputs, their states and the hash of their set against the reference. */
+/** Compares outputs, their states and the UTXO set hash with those of the reference node. */
 class UtxoVectorsTest {
     @ParameterizedTest
     @MethodSource("sets")

@@ -21,7 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Nodes that tests let meet, ordered by their ids, and what they say in a handshake. */
+/** Provides test nodes, ordered by id, and their handshake messages. */
 public final class Actors {
     public static final Hash GENESIS = Sha256.hash(Bytes.utf8("genesis"));
     public static final long START = 1_000;

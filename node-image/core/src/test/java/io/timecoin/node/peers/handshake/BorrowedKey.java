@@ -5,7 +5,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.Signer;
 
-/** Shows one key and signs with another. */
+/** A signer that presents one key and signs with another. */
 record BorrowedKey(PublicKey publicKey, Signer real) implements Signer {
     @Override
     public Signature sign(Bytes message) {

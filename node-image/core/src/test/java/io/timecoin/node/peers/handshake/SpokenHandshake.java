@@ -8,7 +8,7 @@ import io.timecoin.node.wire.ConnectionMessage.Ack;
 import io.timecoin.node.wire.ConnectionMessage.Handshake;
 import io.timecoin.node.wire.NodeHello;
 
-/** What a dialler says in a handshake in the clear, for tests that write to sockets by themselves. */
+/** The dialer's messages of a plaintext handshake, for tests that write to sockets directly. */
 public final class SpokenHandshake {
     private final HandshakeRules rules;
 
