@@ -13,13 +13,13 @@ import java.util.SplittableRandom;
  * and any member may crash (node-image/FAULTS.md). It checks safety only.
  */
 final class AsynchronousSimulation implements World {
-    /** Messages on their way, each once; beyond this one of them is lost. */
+    /** Maximum distinct messages in flight per member; beyond it a random one is lost. */
     private static final int PENDING_PER_MEMBER = 12;
 
-    /** Of timers for a resend, which are always there and would drown the others. */
+    /** Resend timers are always armed, and would otherwise crowd out the others. */
     private static final int RESENDS_HELD_BACK_PERCENT = 80;
 
-    /** Of a link in one direction. */
+    /** The possible loss rates of one direction of a link. */
     private static final int[] LOSS_PERCENTS = {0, 0, 10, 50, 95};
 
     private static final int SILENT_PERCENT = 98;
@@ -28,7 +28,7 @@ final class AsynchronousSimulation implements World {
 
     private record Timer(SimulatedMember member, int start, ConsensusTimeout timeout) {}
 
-    /** How often each kind of thing happens; every run has its own, so that rare mixtures come up too. */
+    /** The weight of each kind of turn. Every run draws its own, so that rare combinations occur too. */
     private record Habits(int answers, int messages, int timers, int lies, int crashes) {
         static Habits any(SplittableRandom random) {
             return new Habits(
@@ -75,7 +75,7 @@ final class AsynchronousSimulation implements World {
         lossPercent = lossPercents(size);
     }
 
-    /** Losses at random, one member whom nobody hears, or two sides that hardly hear each other. */
+    /** Chooses random loss, one muted member, or a near-complete partition. */
     private int[][] lossPercents(int size) {
         int shape = random.nextInt(3);
         int silent = random.nextInt(size);
@@ -97,7 +97,7 @@ final class AsynchronousSimulation implements World {
         return percents;
     }
 
-    /** Takes so many turns, or fewer if all is decided; gives the digest of all effects. */
+    /** Runs at most this many turns, and returns the digest of all effects. */
     Hash run(int turns) {
         honest.forEach(SimulatedMember::start);
         for (int turn = 0;
@@ -169,7 +169,7 @@ final class AsynchronousSimulation implements World {
         }
     }
 
-    /** Few are down at a time, or nothing would happen. */
+    /** At most a few members are down at a time, so that the others make progress. */
     private void crashOrStart() {
         List<SimulatedMember> down = honest.stream().filter(member -> !member.isUp()).toList();
         if (down.isEmpty()) {

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  * its own key.
  */
 final class ByzantineMember {
-    /** Sent messages that it remembers, the latest. */
+    /** Number of recent messages that it remembers. */
     private static final int MEMORY = 400;
 
-    /** It changes its favourite with one lie in so many. */
+    /** It changes its favourite once in this many lies. */
     private static final int FICKLE = 200;
 
     private final int index;
@@ -45,7 +45,7 @@ final class ByzantineMember {
         this.random = random;
     }
 
-    /** Helps this member rather than another of its choice. */
+    /** Makes this member its favourite. */
     void favour(int member) {
         favourite = member;
     }
@@ -59,7 +59,7 @@ final class ByzantineMember {
         }
     }
 
-    /** Something for this member, made for where it stands. */
+    /** Returns messages tailored to the target's height and round. */
     List<Packet> lieTo(SimulatedMember target) {
         HeightContext context = target.context();
         int round = target.view().map(ConsensusView::round).orElse(0) + random.nextInt(4) / 3;
@@ -94,7 +94,7 @@ final class ByzantineMember {
         };
     }
 
-    /** Two receivers that get the same lie can be brought to decide it. */
+    /** Two receivers that get the same false proposal may decide it. */
     private Optional<Proposal> own(HeightContext context, int round) {
         return latest.filter(
                 proposal -> proposal.height() == context.height() && proposal.round() == round);
@@ -113,7 +113,7 @@ final class ByzantineMember {
                 });
     }
 
-    /** Helps its favourite decide alone, and once that has happened helps the others decide something else. */
+    /** Helps its favourite decide alone, then helps the others decide another block. */
     private Optional<Block> blockToVote(HeightContext context, int round, SimulatedMember target) {
         if (random.nextInt(FICKLE) == 0) {
             favourite = random.nextInt(network.size());
@@ -164,7 +164,7 @@ final class ByzantineMember {
         };
     }
 
-    /** The prevotes of others for the block, and its own: perhaps a quorum that nobody else has seen. */
+    /** Returns the prevotes of others for the block and its own, which may form a quorum that no other member has seen. */
     private List<Vote> stolenProof(HeightContext context, int round, Hash block, Signer signer) {
         List<Vote> proof =
                 new ArrayList<>(

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConsensusSimulationTest {
     private static final int TURNS = 2_500;
 
-    /** Some rounds of the longest timeouts for each height. */
+    /** Allows several rounds of the longest timeouts for each height. */
     private static final Duration BOUND = Duration.ofMinutes(10);
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ enum Defect {
     QUORUM_OF_HALF,
     OWN_MESSAGES_ONLY_RESENT;
 
-    /** A proposal as a member takes it: without the lock rule, as if a quorum had agreed on its block since any lock. */
+    /** Without the lock rule, rewrites the proposal as if a quorum had prevoted for its block in the previous round. */
     Verified<Proposal> taken(Verified<Proposal> verified) {
         Proposal proposal = verified.message();
         return this == NO_LOCK_RULE && proposal.round() > 0

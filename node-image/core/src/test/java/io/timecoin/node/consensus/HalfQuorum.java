@@ -24,7 +24,7 @@ final class HalfQuorum {
         this.everyone = List.copyOf(everyone);
     }
 
-    /** The votes of all others, as soon as more than half have voted like this, the member itself included. */
+    /** Returns matching votes of all others, once more than half, including this member, have cast this vote. */
     List<Verified<Vote>> completed(Vote vote) {
         Set<PublicKey> alike =
                 voters.computeIfAbsent(

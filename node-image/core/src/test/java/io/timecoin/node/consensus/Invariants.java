@@ -31,7 +31,7 @@ final class Invariants {
         this.network = network;
     }
 
-    /** What the first member that decided the height has decided. */
+    /** Returns the first block decided at the height. */
     Optional<Hash> decidedAt(long height) {
         return Optional.ofNullable(decided.get(height));
     }
@@ -51,7 +51,7 @@ final class Invariants {
         persisted.addAll(record.proposals());
     }
 
-    /** An honest member sends what it has signed: only after it is on disk, and never two things in one place. */
+    /** Checks that an honest member sends a signed message only after persisting it, and never double-signs. */
     void sends(int member, MemberMessage message) {
         require(persisted.contains(message), "a message is sent before it is persisted");
         Object kind =

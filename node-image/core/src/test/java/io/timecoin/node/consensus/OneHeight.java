@@ -107,7 +107,7 @@ abstract class OneHeight {
         return receive(node, TestNetwork.precommit(context, round, choice, signer));
     }
 
-    /** Nil precommits of as many members as it takes; gives the effects of the last. */
+    /** Delivers a quorum of nil precommits, and returns the effects of the last. */
     List<ConsensusEffect> nextRoundOnNil(HeightConsensus node, int round) {
         List<ConsensusEffect> effects = List.of();
         for (int member = 0; node.view().round() == round; member++) {

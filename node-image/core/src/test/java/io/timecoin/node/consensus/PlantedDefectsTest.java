@@ -36,9 +36,7 @@ class PlantedDefectsTest {
         assertThat(found).hasMessageStartingWith(breach);
     }
 
-    /**
-     * Where n − q = f + 1, one crash can leave nobody who repeats the votes that a member in an earlier round lacks.
-     */
+    /** Where n − q = f + 1, one crash can leave no member that resends the votes that a lagging member lacks. */
     @ParameterizedTest
     @CsvSource({"3, 1", "6, 2"})
     void networksThatStickForEverAreFound(int size, int dead) {

@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /** An honest member that runs the real {@link HeightConsensus} for successive heights. Its disk survives crashes. */
 final class SimulatedMember {
-    /** Messages of the next height that wait. */
+    /** Maximum number of buffered messages for the next height. */
     private static final int EARLY_MAX = 200;
 
     private record Early(int from, MemberMessage message) {}
@@ -66,7 +66,7 @@ final class SimulatedMember {
         return up;
     }
 
-    /** Grows with each start: what belonged to an earlier one is void. */
+    /** Counts the starts, which invalidate the timers and answers of earlier processes. */
     int starts() {
         return starts;
     }

@@ -18,14 +18,14 @@ import java.util.SplittableRandom;
  */
 final class TimedSimulation implements World {
     /**
-     * What happens to a run.
+     * The parameters of a run.
      *
-     * @param size members
-     * @param faulty of them that lie all the time
-     * @param dead of them that never come back from the storm
-     * @param storm how long everything goes wrong
-     * @param lossPercent of messages in the storm
-     * @param linkMillis the longest latency in the calm, in ms; the shortest is a third of it
+     * @param size number of members
+     * @param faulty number of Byzantine members
+     * @param dead number of members that stay down after the storm
+     * @param storm length of the period with faults
+     * @param lossPercent message loss during the storm
+     * @param linkMillis maximum latency after the storm; the minimum is a third of it
      */
     record Conditions(
             int size,
@@ -74,7 +74,7 @@ final class TimedSimulation implements World {
         return digest;
     }
 
-    /** Runs storm and calm; gives the milliseconds of calm until all that are up have decided everything. */
+    /** Returns the milliseconds from the end of the storm until every running member has decided all heights. */
     long run(Duration bound) {
         long stormEnds = conditions.storm().toMillis();
         honest.forEach(

@@ -6,13 +6,13 @@ import java.time.Duration;
 interface World {
     void send(int from, int to, Packet packet);
 
-    /** A timer of this member, unless it crashes before. */
+    /** Fires the timer later, unless the member crashes first. */
     void arm(SimulatedMember member, ConsensusTimeout timeout, Duration after);
 
-    /** An answer of the member's own node, unless it crashes before. */
+    /** Delivers a response of the member's own host later, unless the member crashes first. */
     void answer(SimulatedMember member, ConsensusEvent event);
 
-    /** Whether the member stops between two effects. */
+    /** Whether the member crashes between two effects. */
     boolean crashesNow(SimulatedMember member);
 
     /** Sees all effects, in order. */

@@ -73,7 +73,7 @@ class ApprovalPaceTest {
                 .findFirst();
     }
 
-    /** How often it signs while no time passes, until nothing is left to do; at most a hundred times. */
+    /** Counts the batches, up to a hundred, that it signs without time passing. */
     private long approvalsAtOnce(FinalityEvent first) {
         Queue<FinalityEvent> events = new ArrayDeque<>(List.of(first));
         long approvals = 0;

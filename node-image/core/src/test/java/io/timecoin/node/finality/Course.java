@@ -2,14 +2,14 @@ package io.timecoin.node.finality;
 
 /** The membership changes in a run, in addition to lost messages and crashes. */
 enum Course {
-    /** Nothing. */
+    /** The voter set never changes. */
     STEADY,
-    /** They join and leave, one a block. */
+    /** Masternodes join and leave, one per block. */
     CHANGING,
-    /** From four to seven and back until nobody is left to join; who has left stops for good, who stays loses its store. */
+    /** The set grows from four to seven and back repeatedly. Leavers stop permanently, and the others lose their stores. */
     REPLACED;
 
-    /** Nodes that are no masternodes at first. */
+    /** Returns the number of nodes that start outside the voter set. */
     int spare() {
         return switch (this) {
             case STEADY -> 0;

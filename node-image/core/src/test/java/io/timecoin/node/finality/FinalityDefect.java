@@ -3,19 +3,19 @@ package io.timecoin.node.finality;
 /** The defects that can be planted in honest masternodes, and that the simulation must find (node-image/FAULTS.md). */
 enum FinalityDefect {
     NONE(Course.STEADY),
-    /** A masternode approves whatever comes, also for an output that it has locked. */
+    /** A masternode approves every transaction, even if it has locked an input for another. */
     APPROVES_TWICE(Course.STEADY),
-    /** A masternode that restarts has forgotten its locks. */
+    /** A masternode loses its locks when it restarts. */
     LOCKS_NOT_PERSISTED(Course.STEADY),
-    /** A masternode votes for blocks with spends that nobody has certified. */
+    /** A masternode votes for blocks with uncertified spends. */
     UNCERTIFIED_SPENDS(Course.STEADY),
-    /** A new set of masternodes approves without knowing what the one before has locked. */
+    /** A new voter set approves without a lock handover. */
     LOCKS_NOT_TAKEN_OVER(Course.CHANGING),
-    /** Whoever says that it has taken the locks over is believed, also when it is alone. */
+    /** A single voter's claim to have completed the handover is believed. */
     ONE_WITNESS(Course.CHANGING),
-    /** Who has lost its store waits for a quorum of the set before, although some of it have left for good. */
+    /** A masternode that lost its store waits for a quorum of the previous set, although some of it has left. */
     LEFT_AWAITED(Course.REPLACED),
-    /** Blocks carry what only a set before has certified. */
+    /** Blocks carry transactions that only an earlier set has certified. */
     OLD_CERTIFICATES(Course.CHANGING);
 
     private final Course course;
@@ -24,7 +24,7 @@ enum FinalityDefect {
         this.course = course;
     }
 
-    /** What masternodes go through where it does harm. */
+    /** Returns the membership changes that expose the defect. */
     Course course() {
         return course;
     }

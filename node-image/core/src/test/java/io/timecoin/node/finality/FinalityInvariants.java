@@ -36,7 +36,7 @@ final class FinalityInvariants {
         this.sets = sets;
     }
 
-    /** Its owner has signed it. */
+    /** Records a transaction that its owner has signed. */
     void signed(Transaction transaction) {
         transactions.put(transaction.txid(), transaction);
         for (OutPoint spend : transaction.spends()) {
@@ -44,7 +44,7 @@ final class FinalityInvariants {
         }
     }
 
-    /** An approval has left its voter: from now on it may be part of a certificate. */
+    /** Records a sent approval, which may become part of a certificate. */
     void approved(ApprovalBatch batch) {
         require(sets.verifier(batch.set()).faultOf(batch).isEmpty(), "approvals that do not hold");
         for (Hash txid : batch.txids()) {
@@ -57,7 +57,7 @@ final class FinalityInvariants {
         }
     }
 
-    /** Somebody was caught approving two spends of one output. */
+    /** Checks evidence that a masternode approved two spends of one output. */
     void convicted(PublicKey approver) {
         require(sets.mayBeConvicted(approver), "an honest masternode has approved twice");
     }
@@ -75,7 +75,7 @@ final class FinalityInvariants {
         }
     }
 
-    /** A node keeps a certificate. */
+    /** Checks a certificate that a node stores. */
     void kept(FinalityCertificate certificate) {
         require(
                 sets.verifier(certificate.set()).faultOf(certificate).isEmpty(),
@@ -83,7 +83,7 @@ final class FinalityInvariants {
         kept.merge(certificate.txid(), certificate.set(), Math::max);
     }
 
-    /** A block of the set was decided. */
+    /** Checks a block that the set has decided. */
     void included(long set, List<Transaction> content) {
         for (Transaction transaction : content) {
             require(
@@ -94,9 +94,9 @@ final class FinalityInvariants {
     }
 
     /**
-     * Everything has arrived.
+     * Checks the state after all messages have arrived.
      *
-     * @param last an honest payment that was made after the last fault
+     * @param last an honest payment submitted after the last fault
      */
     void settled(Hash last) {
         require(included.contains(last), "payments do not become final any more");
@@ -106,9 +106,7 @@ final class FinalityInvariants {
                         txid + " is certified and in no block"));
     }
 
-    /**
-     * Its owner has spent twice, and since then two sets have gone by: nobody can be sure any more what was certified.
-     */
+    /** Whether the coin was double-spent at least two sets ago, so that it is unknown which spend was certified. */
     private boolean mayBeFrozen(Hash txid, long set) {
         return set + 1 < sets.newest().number()
                 && transactions.containsKey(txid)
@@ -116,7 +114,7 @@ final class FinalityInvariants {
                         .anyMatch(spend -> spenders.getOrDefault(spend, Set.of()).size() > 1);
     }
 
-    /** Transactions that could be proven final. */
+    /** Counts the transactions for which a certificate could be built. */
     int certificates() {
         return kept.size();
     }

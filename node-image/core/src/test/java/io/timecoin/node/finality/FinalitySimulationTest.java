@@ -17,7 +17,7 @@ class FinalitySimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.finality", 20);
     private static final int STEPS = 3_000;
 
-    /** Seeds within which each planted mistake must be found. */
+    /** Seeds within which each planted defect must be found. */
     private static final int BUDGET = 200;
 
     @Test
@@ -48,7 +48,7 @@ class FinalitySimulationTest {
         assertThat(sets).isGreaterThan(3L * SEEDS);
     }
 
-    /** The masternodes are replaced one by one, those that leave stop for good, and those that stay lose their stores. */
+    /** The masternodes are replaced one by one: leavers stop permanently, and the others lose their stores. */
     @Test
     void paymentsBecomeFinalAgainWhateverStoresWereLost() {
         for (long seed = 0; seed < Math.max(1, SEEDS / 6); seed++) {

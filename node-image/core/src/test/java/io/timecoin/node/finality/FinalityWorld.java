@@ -43,15 +43,15 @@ final class FinalityWorld {
 
     private static final int MAX_PENDING = 400;
 
-    /** Steps after which masternodes that come and go find the time to take over locks. */
+    /** Steps between fault-free rounds, in which a changing set can complete its lock handover. */
     private static final int REST_EVERY = 250;
 
-    /** Masternodes between which a network grows and shrinks. */
+    /** The voter set grows and shrinks between these sizes. */
     private static final int FEWEST = 4;
 
     private static final int MOST = 7;
 
-    /** A message on its way. */
+    /** A message in flight. */
     private record Packet(SimulatedApprover to, FinalityEvent event) {}
 
     private final Random random;
@@ -87,7 +87,7 @@ final class FinalityWorld {
         }
     }
 
-    /** Does so many random things. */
+    /** Performs this many random actions. */
     void run(int steps) {
         for (int i = 0; i < steps; i++) {
             now = now.plusMillis(random.nextInt(40));
@@ -101,7 +101,7 @@ final class FinalityWorld {
         }
     }
 
-    /** Everything arrives, and every timer fires. */
+    /** Delivers all messages and fires all timers. */
     private void rest() {
         now = now.plus(Duration.ofSeconds(3));
         approvers.forEach(SimulatedApprover::restartIfDown);
@@ -115,7 +115,7 @@ final class FinalityWorld {
         approvers.forEach(SimulatedApprover::catchUp);
     }
 
-    /** One masternode after the other fetches its chain again, each once the one before is done with it. */
+    /** Lets the masternodes resync one at a time. */
     private void loseStoresInTurn() {
         for (SimulatedApprover one : List.copyOf(approvers)) {
             rest();
@@ -124,7 +124,7 @@ final class FinalityWorld {
         }
     }
 
-    /** No more faults after the last stores are lost: everything arrives, and every timer fires. */
+    /** Ends the faults after the last stores are lost, and runs until the network has settled. */
     void settle() {
         settling = true;
         if (course == Course.REPLACED) {
@@ -138,12 +138,12 @@ final class FinalityWorld {
         invariants.settled(last.txid());
     }
 
-    /** Transactions that could be proven final. */
+    /** Counts the transactions for which a certificate could be built. */
     int certificates() {
         return invariants.certificates();
     }
 
-    /** Sets of masternodes that there were. */
+    /** Returns the number of voter sets so far. */
     long sets() {
         return sets.newest().number() + 1;
     }
@@ -178,7 +178,7 @@ final class FinalityWorld {
         }
     }
 
-    /** Who has left stops once payments become final without it; who stays loses its store, or all of it but its locks. */
+    /** A former voter stops once payments become final without it. A voter loses its store, with or without its locks. */
     private void leaveOrLoseStore(SimulatedApprover one) {
         Membership newest = sets.newest();
         if (newest.set().contains(one.key())) {
@@ -194,7 +194,7 @@ final class FinalityWorld {
         }
     }
 
-    /** How many others of these masternodes have taken over all locks. */
+    /** Counts the other masternodes of this set that have completed the lock handover. */
     private long informed(MemberSet members, SimulatedApprover... except) {
         return approvers.stream()
                 .filter(one -> members.contains(one.key()) && !List.of(except).contains(one))
@@ -211,7 +211,7 @@ final class FinalityWorld {
         packet.to().take(packet.event());
     }
 
-    /** Spends a coin to two masternodes: in one case of three, differently. */
+    /** Submits a spend to two masternodes; one time in three, they get conflicting spends. */
     private void spend() {
         owner.spend(random).forEach(this::submit);
     }
@@ -223,7 +223,7 @@ final class FinalityWorld {
         packets.add(new Packet(to, new FinalityEvent.Submitted(0, transaction)));
     }
 
-    /** A block that a quorum does not object to is decided; the faulty object to nothing. */
+    /** Decides a block if a quorum accepts it. Faulty masternodes accept any block. */
     private void proposeBlock(SimulatedApprover leader) {
         if (leader.height() < blocks.size()) {
             return;
@@ -253,7 +253,7 @@ final class FinalityWorld {
         }
     }
 
-    /** A transaction that is valid after the others of a block, certified or not. */
+    /** Picks a transaction that can follow the block's content, whether or not it is certified. */
     private List<Transaction> someTransaction(SimulatedApprover leader, List<Transaction> content) {
         Set<OutPoint> spent = new HashSet<>();
         content.forEach(transaction -> spent.addAll(transaction.spends()));
@@ -281,12 +281,12 @@ final class FinalityWorld {
         return now;
     }
 
-    /** The masternodes that approve after so many blocks. */
+    /** Returns the membership after this many blocks. */
     Membership membershipAt(int height) {
         return sets.at(height);
     }
 
-    /** The masternodes after the next block: one more, one fewer or the same. */
+    /** Returns the membership after the next block, which differs by at most one masternode. */
     private Membership changed() {
         if (settling) {
             return sets.newest();
@@ -313,12 +313,12 @@ final class FinalityWorld {
         return some.get(random.nextInt(some.size())).key();
     }
 
-    /** Whether a node as far as this one can check the message and finds nothing wrong with it. */
+    /** Whether the node knows the message's voter set and finds the message valid. */
     boolean isOf(SimulatedApprover node, FinalityEvent event) {
         return sets.isOf(node, event);
     }
 
-    /** All others send what they have locked in the set. */
+    /** All other masternodes send their lock reports for the set. */
     void askReports(SimulatedApprover asker, long set) {
         for (SimulatedApprover other : approvers) {
             if (other != asker) {
@@ -328,7 +328,7 @@ final class FinalityWorld {
         }
     }
 
-    /** The keys of all masternodes that have not left for good. */
+    /** Returns the signers of all masternodes that have not left permanently. */
     List<Signer> signers() {
         return approvers.stream().map(SimulatedApprover::signer).toList();
     }
@@ -349,7 +349,7 @@ final class FinalityWorld {
         return sets.isFaulty(approver.key());
     }
 
-    /** The sender's message to all others; the faulty approve everything on the way. */
+    /** Sends the message to all other masternodes. */
     void broadcast(SimulatedApprover from, FinalityEvent event) {
         for (SimulatedApprover to : approvers) {
             if (to != from && packets.size() < MAX_PENDING) {
@@ -364,7 +364,7 @@ final class FinalityWorld {
                 .forEach(approver -> packets.add(new Packet(approver, event)));
     }
 
-    /** What one masternode has of a transaction, for another that asks. */
+    /** Returns a masternode's response to a request for a transaction. */
     Optional<FinalityEvent> answer(PublicKey from, Hash txid) {
         return approvers.stream()
                 .filter(approver -> approver.key().equals(from))
@@ -380,7 +380,7 @@ final class FinalityWorld {
         return List.copyOf(transactions.keySet());
     }
 
-    /** An approval has left its voter. */
+    /** Records a sent approval. */
     void approved(ApprovalBatch batch) {
         invariants.approved(batch);
     }

@@ -18,10 +18,10 @@ final class HeardReports {
     }
 
     /**
-     * What the masternode takes when one has come.
+     * Returns the reports that the masternode processes when this one arrives.
      *
-     * @param everyone all who could have said the same
-     * @param needed reports of others about the set without which one that waits for its quorum goes on waiting
+     * @param everyone all signers that could have sent the same report
+     * @param needed number of other masternodes' reports that complete a quorum of the set
      */
     List<LockReport> understood(LockReport report, List<Signer> everyone, int needed) {
         return switch (defect) {

@@ -63,7 +63,7 @@ final class OneApprover {
         createCoin();
     }
 
-    /** Another process of the masternode, on what {@link #store} has written. */
+    /** Returns a new process of the masternode, which starts from what {@link #store} has written. */
     Finality restarted() {
         return new Finality(new Chain(), rules, Optional.of(signers.getFirst()), disk);
     }
@@ -86,7 +86,7 @@ final class OneApprover {
         return all;
     }
 
-    /** A block with these payments changes the outputs and the store. */
+    /** Commits a block with these payments to the outputs and the store. */
     FinalityEvent commit(Instant slot, Transaction... payments) {
         List<Transaction> all = new ArrayList<>(List.of(payments));
         all.addFirst(new Transaction(1, List.of(), List.of(), 0, slot.getEpochSecond()));
@@ -107,7 +107,7 @@ final class OneApprover {
         inForce = next;
     }
 
-    /** Spends so many new coins at once; each adds 144 bytes. */
+    /** Spends this many new coins at once; each adds 144 bytes. */
     Transaction sweep(int coins) {
         Hash parent = Sha256.hash(Bytes.utf8("deposits " + unspent.size()));
         List<TxInput> inputs = new ArrayList<>();
@@ -125,12 +125,12 @@ final class OneApprover {
         unspent.put(coin.outpoint(), coin);
     }
 
-    /** From now on blocks carry so many bytes. */
+    /** Sets the capacity of blocks, in bytes. */
     void blocksCarry(long bytes) {
         blockBytes = bytes;
     }
 
-    /** A block has made the outputs of the transaction. */
+    /** Adds the transaction's outputs to the UTXO set, as a block would. */
     void create(Transaction transaction) {
         Utxo.createdBy(transaction).forEach(made -> unspent.put(made.outpoint(), made));
     }
@@ -151,7 +151,7 @@ final class OneApprover {
                 .toList();
     }
 
-    /** From the next block on the first masternodes, so many, approve as another set. */
+    /** Starts a new voter set of the first {@code size} masternodes with the next block. */
     void beginSet(int size) {
         beginSet(IntStream.range(0, size).boxed().toList());
     }
@@ -161,7 +161,7 @@ final class OneApprover {
         sets.add(numbers);
     }
 
-    /** The word of a masternode that nothing is locked in a set; the one that is tested has the number 0. */
+    /** Returns a masternode's empty lock report for a set. The masternode under test has the number 0. */
     FinalityEvent report(int number, long set, boolean takenOver) {
         return new FinalityEvent.Reported(
                 LockReport.sign(FinalityWorld.CHAIN, set, List.of(), takenOver, signers.get(number))
@@ -176,7 +176,7 @@ final class OneApprover {
                 .toList();
     }
 
-    /** Spends any outputs with the owner's signature, into so many outputs of this value. */
+    /** Spends any outputs with the owner's signature, into this many outputs of this value. */
     Transaction signed(List<OutPoint> spends, int outputs, long value) {
         Transaction bare =
                 new Transaction(
@@ -193,7 +193,7 @@ final class OneApprover {
         return SpendProof.sign(FinalityWorld.CHAIN, payment, keys.signer("thief"));
     }
 
-    /** Spends the coin, and pays what it must. */
+    /** Spends the coin with a sufficient fee. */
     Transaction payment() {
         return spend(coin, 0);
     }
@@ -203,12 +203,12 @@ final class OneApprover {
         return forged(secondPayment());
     }
 
-    /** Spends the same coin once more. */
+    /** Returns a conflicting spend of the same coin. */
     Transaction secondPayment() {
         return spend(coin, 1);
     }
 
-    /** As many payments, each of a coin of its own. */
+    /** Returns this many payments, each from its own coin. */
     List<Transaction> payments(int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(i -> new OutPoint(coin.outpoint().txid(), i))
@@ -218,7 +218,7 @@ final class OneApprover {
                 .toList();
     }
 
-    /** Spends what a payment made. */
+    /** Spends an output of the parent. */
     Transaction paymentAfter(Transaction parent) {
         return spend(Utxo.createdBy(parent).getFirst(), 0);
     }

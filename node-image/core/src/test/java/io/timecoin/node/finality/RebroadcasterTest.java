@@ -21,7 +21,7 @@ class RebroadcasterTest {
     private final OneApprover world = new OneApprover();
     private Instant now = Instant.EPOCH.plusSeconds(60);
 
-    /** Each is some kilobytes: all at once, again and again, they kept a busy network from making blocks. */
+    /** Each has several kilobytes; repeatedly resending all at once kept a busy network from producing blocks. */
     @Test
     void certificatesOfASetThatIsOverAreShownAFewAtATimeAndAllInTurn() {
         List<Transaction> payments = world.payments(PAYMENTS);

@@ -223,7 +223,7 @@ class ReportedPaymentsTest {
         assertThat(node.hasTakenOver()).isTrue();
     }
 
-    /** With the own report and that of masternode 1, one more completes the handover. */
+    /** With this node's report and that of masternode 1, one more completes the handover. */
     private void changeSet() {
         world.beginSet(5);
         take(world.commit(NOW));
@@ -246,7 +246,7 @@ class ReportedPaymentsTest {
         }
     }
 
-    /** What the node approves after these payments are submitted. */
+    /** Returns the txids that the node approves after these payments are submitted. */
     private List<Hash> approvedAfter(Transaction... payments) {
         Stream.of(payments).forEach(payment -> take(new FinalityEvent.Submitted(0, payment)));
         return take(new FinalityEvent.TimerFired(FinalityTimer.APPROVE)).stream()

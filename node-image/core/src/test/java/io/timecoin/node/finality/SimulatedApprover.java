@@ -74,10 +74,10 @@ final class SimulatedApprover implements FinalityChain {
     }
 
     /**
-     * Its process ends, and it has to fetch the chain again.
+     * Crashes the node and erases its chain.
      *
-     * @param keepsLocks whether what it has locked stays, though not that this is all of the sets before
-     * @param known blocks that the others have: before it has them too it approves nothing
+     * @param keepsLocks whether its locks survive; the record of completed handovers never does
+     * @param known the height that it must reach before it approves again
      */
     void loseStore(boolean keepsLocks, int known) {
         crash();
@@ -94,7 +94,7 @@ final class SimulatedApprover implements FinalityChain {
         silentBelow = known;
     }
 
-    /** The number of the set up to which it has taken locks over. */
+    /** Returns the latest set for which it has completed the lock handover. */
     long adopted() {
         return disk.adopted();
     }
@@ -110,7 +110,7 @@ final class SimulatedApprover implements FinalityChain {
         }
     }
 
-    /** Takes what is checked: what is of a set that this node does not know is refused, and comes again. */
+    /** Handles a verified event. One from an unknown voter set is dropped, and its sender resends it. */
     void take(FinalityEvent event) {
         if (!world.isOf(this, event)) {
             return;
@@ -127,7 +127,7 @@ final class SimulatedApprover implements FinalityChain {
         finality.ifPresent(machine -> perform(machine.step(event, world.now())));
     }
 
-    /** Reports that make a quorum of a set with the own one, where that is to be had. */
+    /** Returns how many reports of other masternodes complete a quorum of the set. */
     private int neededBeside(long set) {
         MemberSet members = setOf(set).orElseThrow();
         return members.quorum() - (set == adopted() && members.contains(key()) ? 1 : 0);
@@ -196,7 +196,7 @@ final class SimulatedApprover implements FinalityChain {
         }
     }
 
-    /** The next block reaches this node: on its disk, whether its process runs or not. */
+    /** Writes the next block to the disk, whether or not the process runs. */
     void catchUpByOne() {
         world.block(height)
                 .ifPresent(block -> {
@@ -215,7 +215,7 @@ final class SimulatedApprover implements FinalityChain {
                 });
     }
 
-    /** The disk says that the locks of the set before have been taken over, and they have not. */
+    /** Marks the lock handover as complete on disk, although it has not run. */
     private void approveAtOnce() {
         boolean runs = finality.isPresent();
         disk.adopt(set());
@@ -236,7 +236,7 @@ final class SimulatedApprover implements FinalityChain {
                                         new FinalityEvent.Gossiped(known.transaction(), false)));
     }
 
-    /** Its report about a set that is over; a faulty one says that there are no locks at all, and that it knows. */
+    /** Returns its report for an ended set. A faulty masternode reports no locks and claims a completed handover. */
     List<LockReport> reportOf(long set) {
         return world.isFaulty(this)
                 ? LockReport.sign(FinalityWorld.CHAIN, set, List.of(), true, signer)
@@ -288,7 +288,7 @@ final class SimulatedApprover implements FinalityChain {
         }
     }
 
-    /** A faulty one approves all that it has ever heard of. */
+    /** A faulty masternode approves every transaction that it knows. */
     private void approve(ApprovalBatch batch) {
         ApprovalBatch said =
                 world.isFaulty(this) || defect == FinalityDefect.APPROVES_TWICE

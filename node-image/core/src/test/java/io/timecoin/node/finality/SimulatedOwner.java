@@ -42,12 +42,12 @@ final class SimulatedOwner {
         return coin;
     }
 
-    /** All coins that there are at first. */
+    /** Returns the genesis coins. */
     Map<OutPoint, Utxo> genesis() {
         return genesis;
     }
 
-    /** Two payments with one coin: in two cases of three, the same one. */
+    /** Returns two spends of one coin, which conflict one time in three. */
     List<Transaction> spend(Random random) {
         if (coins.isEmpty()) {
             return List.of();

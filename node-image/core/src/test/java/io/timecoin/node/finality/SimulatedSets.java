@@ -23,12 +23,12 @@ import java.util.TreeSet;
 final class SimulatedSets {
     private final SignatureVerifier signatures;
 
-    /** By the number of blocks below. */
+    /** The membership after each height. */
     private final List<Membership> memberships = new ArrayList<>();
 
     private final Set<PublicKey> faulty;
 
-    /** Who has forgotten what it approved, with the number of the newest set at that time. */
+    /** The masternodes that have lost their locks, each with the newest set at that time. */
     private final Map<PublicKey, Long> forgetful = new TreeMap<>();
 
     SimulatedSets(List<PublicKey> first, List<PublicKey> faulty, SignatureVerifier signatures) {
@@ -47,12 +47,12 @@ final class SimulatedSets {
         return memberships.getLast();
     }
 
-    /** The masternodes that approve after so many blocks. */
+    /** Returns the membership after this many blocks. */
     Membership at(int blocks) {
         return memberships.get(blocks);
     }
 
-    /** One more block was decided. */
+    /** Records the membership after a new block. */
     void add(Membership after) {
         memberships.add(after);
     }
@@ -61,7 +61,7 @@ final class SimulatedSets {
         return faulty.contains(key);
     }
 
-    /** Notes that the masternode forgets what it has approved, if that does not make a third of the newest set faulty. */
+    /** Records that the masternode loses its locks, unless that makes a third of the newest set faulty. */
     boolean mayForget(PublicKey key) {
         Membership set = newest();
         long wrong =
@@ -91,7 +91,7 @@ final class SimulatedSets {
         return new FinalityVerifier(FinalityWorld.CHAIN, set, setOf(set), signatures);
     }
 
-    /** Whether a node as far as this one can check the message and finds nothing wrong with it. */
+    /** Whether the node knows the message's voter set and finds the message valid. */
     boolean isOf(FinalityChain node, FinalityEvent event) {
         return switch (event) {
             case FinalityEvent.Approved(ApprovalBatch batch) ->
@@ -133,7 +133,7 @@ final class SimulatedSets {
                 .set();
     }
 
-    /** The newest masternodes with this one more or fewer, as long as fewer than a third are faulty. */
+    /** Adds or removes the masternode, unless that makes a third of the set faulty. */
     Membership changedBy(PublicKey key) {
         Membership before = newest();
         List<Member> members = new ArrayList<>(before.set().members());

@@ -17,7 +17,7 @@ class SubmissionTest {
     private final Transaction first = world.payment();
     private final Transaction next = world.paymentAfter(first);
 
-    /** Its owner may have been paid by another node's word: who took this for a refusal for good would spend twice. */
+    /** Another node may already have finalized the parent. A wallet that took the refusal as permanent would double-spend. */
     @Test
     void aPaymentWithACoinThatHasNotArrivedYetMayComeAgain() {
         assertThat(answer(next))

@@ -74,7 +74,7 @@ class HeartbeatsTest {
         return signer(masternode).publicKey();
     }
 
-    /** The heartbeat of the first masternode of five reaches the last, who attests it. */
+    /** The heartbeat of the first of five masternodes reaches the last, which attests it. */
     private Heartbeat.Signed heartbeat(Heartbeats author) {
         return author.tick(now).orElseThrow();
     }
@@ -221,7 +221,7 @@ class HeartbeatsTest {
         assertThat(observer.received(key(4), heartbeat(of(4, 5)), now)).isEmpty();
     }
 
-    /** All masternodes with links that lose and reorder; each falls silent as long as it is told. */
+    /** Runs all masternodes on links that lose and reorder messages, each silent for the given time. */
     private List<Heartbeats> run(int size, int intervals, int silent, int silentFrom, long seed) {
         Random random = new Random(seed);
         List<Heartbeats> nodes = IntStream.range(0, size).mapToObj(i -> of(i, size)).toList();

@@ -181,7 +181,7 @@ class PeerExchangeTest {
         assertThat(table.counters().refused()).isEqualTo(1);
     }
 
-    /** Ten masternodes and ten others beside this one, of whom a peer tells. */
+    /** A peer advertises ten masternodes and ten other nodes. */
     @Test
     void aMasternodeLooksForAllOthersAndForNobodyElseOnceItHasPeersEnough() {
         List<LocalNode> masternodes = nodes("member-");

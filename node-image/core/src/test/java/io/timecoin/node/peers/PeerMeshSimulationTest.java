@@ -23,7 +23,7 @@ class PeerMeshSimulationTest {
     private static final int PAIRS = SIZE * (SIZE - 1) / 2;
     private static final Duration LATENCY = Duration.ofMillis(80);
 
-    /** Longer than the longest backoff with its spread, a grace period and a ping timeout. */
+    /** Longer than the maximum backoff with its jitter, a grace period and a ping timeout. */
     private static final Duration TIME_TO_HEAL = Duration.ofMinutes(6);
 
     private static final Duration TIME_TO_WATCH = Duration.ofMinutes(10);

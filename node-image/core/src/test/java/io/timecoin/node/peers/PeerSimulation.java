@@ -47,7 +47,7 @@ final class PeerSimulation {
         canDial = rule;
     }
 
-    /** Starts every node at some moment of the first span. */
+    /** Starts every node at a random moment within this time. */
     void startAll(Duration within) {
         for (SimulatedNode node : nodes) {
             clock.after(randomUpTo(within), node::start);
@@ -90,7 +90,7 @@ final class PeerSimulation {
                 .toList();
     }
 
-    /** Everything that any table wanted done so far, in order. */
+    /** Returns the digest of all effects so far. */
     Hash digest() {
         return digest;
     }

@@ -66,7 +66,7 @@ public final class RunningTable {
         table.updateHeight(connection, height);
     }
 
-    /** Lets time pass; timers fire at their moment. */
+    /** Advances the clock and fires the timers that become due. */
     public void pass(Duration duration) {
         Instant end = now.plus(duration);
         Optional<ArmedTimer> due = firstUntil(end);

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** A connection between two simulated nodes, which is ordered in each direction until it breaks. */
 final class SimulatedLink {
-    /** What one of the two nodes holds of the connection. */
+    /** One node's end of the connection. */
     static final class End {
         final SimulatedLink link;
         final SimulatedNode node;
@@ -61,7 +61,7 @@ final class SimulatedLink {
                 });
     }
 
-    /** One side begins to encrypt; when both have, each hears of it. */
+    /** Starts encryption at one end. Both are notified once both have started. */
     void encrypt(End from) {
         from.encrypts = true;
         End to = other(from);
@@ -87,7 +87,7 @@ final class SimulatedLink {
         deliver(to, () -> to.node.closed(to, reason));
     }
 
-    /** The network ends the connection: each side sees it at some time. */
+    /** Resets the connection; each side notices after a random delay. */
     void cut() {
         for (End end : List.of(dialler, acceptor)) {
             simulation.clock.after(
@@ -96,7 +96,7 @@ final class SimulatedLink {
         }
     }
 
-    /** Nothing arrives any more, and nobody is told. */
+    /** Drops all further traffic without notifying either side. */
     void fallSilent() {
         silent = true;
     }

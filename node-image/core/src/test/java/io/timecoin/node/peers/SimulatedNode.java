@@ -46,7 +46,7 @@ final class SimulatedNode {
         this.timers = new Timers<>(simulation.clock);
     }
 
-    /** Begins a new life, unless the node is up. */
+    /** Starts a new process, unless the node is up. */
     void start() {
         if (isUp()) {
             return;
@@ -69,7 +69,7 @@ final class SimulatedNode {
         step(new PeerEvent.PeersConfigured(simulation.configuration()));
     }
 
-    /** The process dies, and its operating system says so to the peers. */
+    /** Kills the process; its operating system resets the connections. */
     void kill() {
         stop();
         for (End end : List.copyOf(ends.values())) {
@@ -77,7 +77,7 @@ final class SimulatedNode {
         }
     }
 
-    /** The machine dies: peers hear nothing any more. */
+    /** Loses the machine, so that the connections fall silent. */
     void loseHost() {
         stop();
         for (End end : List.copyOf(ends.values())) {
@@ -99,7 +99,7 @@ final class SimulatedNode {
         return table.orElseThrow().snapshot();
     }
 
-    /** How often a peer became ready or went, since the simulation began. */
+    /** Counts the PeerReady and PeerGone effects across all restarts. */
     int announcements() {
         return announcements;
     }

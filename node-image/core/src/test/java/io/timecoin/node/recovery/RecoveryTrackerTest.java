@@ -76,7 +76,7 @@ class RecoveryTrackerTest {
             signer = voters.get(index);
         }
 
-        /** Every request meets a node that has just restarted. */
+        /** Every request goes to a node that has just restarted. */
         RecoveryTracker node() {
             return new RecoveryTracker(
                     genesis,

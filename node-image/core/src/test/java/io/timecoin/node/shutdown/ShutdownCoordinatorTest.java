@@ -170,7 +170,7 @@ class ShutdownCoordinatorTest {
                 .contains(new ShutdownEffect.Stop(ShutdownReason.NOW));
     }
 
-    /** Of three, one has gone for good: the chain needs both others, but not between two blocks. */
+    /** One of three is lost, so the chain needs both others, except between two blocks. */
     @ParameterizedTest
     @CsvSource({"PT10M, 1", "PT1M, 1", "PT59.999S, 2"})
     void afterFiveMinutesOneMayGoBetweenTwoBlocks(Duration untilNextBlock, int staying) {

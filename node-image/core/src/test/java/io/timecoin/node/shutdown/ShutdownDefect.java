@@ -9,16 +9,16 @@ import java.util.Optional;
 /** The defects that can be planted in coordinated shutdown. */
 enum ShutdownDefect {
     NONE,
-    /** It agrees whoever has its yes already. */
+    /** Grants a request while another grant is outstanding. */
     YES_TO_TWO,
-    /** It agrees as soon as it has started, though it may have forgotten a yes. */
+    /** Grants a request right after starting, although it may have forgotten a grant. */
     YES_AFTER_START,
-    /** It goes and says nothing. */
+    /** Shuts down without a goodbye. */
     NO_GOODBYE,
-    /** It stops on answers that nobody is bound by any more. */
+    /** Shuts down on grants that have expired. */
     STOPS_LATE;
 
-    /** What it sends in place of the message, if anything. */
+    /** Returns the message that is sent instead, if any. */
     Optional<StopMessage> insteadOf(StopMessage message) {
         return switch (message) {
             case Goodbye _ when this == NO_GOODBYE -> Optional.empty();
@@ -29,7 +29,7 @@ enum ShutdownDefect {
         };
     }
 
-    /** How long it really waits. */
+    /** Returns the delay that is used instead. */
     Duration insteadOf(ShutdownTimer timer, Duration after) {
         return switch (timer) {
             case ShutdownTimer.RequestExpired _ when this == STOPS_LATE -> Duration.ofHours(1);

@@ -30,13 +30,13 @@ final class ShutdownSimulation {
     private static final Instant START = Instant.parse("2026-12-01T00:00:00Z");
     private static final Duration UNTIL_NEXT_BLOCK = Duration.ofSeconds(8);
 
-    /** Who died so short a time ago, in milliseconds, could not be missing in the answers. */
+    /** A crash this recent, in milliseconds, cannot be reflected in the answers yet. */
     private static final long A_MOMENT = 3_000;
 
     private static final int LONGEST_STUCK = 12_000;
     private static final int LONGEST_STOP = 1_500;
 
-    /** One masternode: its machine while the process runs, and what it sees of the others. */
+    /** One masternode: its state machine while the process runs, and its view of the others. */
     private static final class Node {
         final PublicKey key;
         final Timers<ShutdownTimer> timers;
@@ -78,7 +78,7 @@ final class ShutdownSimulation {
                                 .toList());
     }
 
-    /** Owners stop theirs at any time while links are stuck and processes die; then all stop at one moment. */
+    /** Requests shutdowns at random amid stalled links and crashes, then on all nodes at once. */
     void run() {
         nodes.forEach(this::start);
         runFor(ShutdownCoordinator.GRANT_TTL.toMillis() + 1);
@@ -125,7 +125,7 @@ final class ShutdownSimulation {
         }
     }
 
-    /** The process ends, and others notice when all that it sent has arrived. */
+    /** Ends the process. The others notice once all its messages have arrived. */
     private void end(Node node, boolean dies) {
         if (node.machine.isEmpty()) {
             return;
@@ -205,7 +205,7 @@ final class ShutdownSimulation {
                         () -> step(other, new ShutdownEvent.Received(from.key, message))));
     }
 
-    /** A process cannot know who has the yes of the one before it. */
+    /** A new process cannot know which grants its predecessor has given. */
     private void checkYes(Node giver) {
         require(
                 giver.agreedInLife == giver.life
@@ -216,7 +216,7 @@ final class ShutdownSimulation {
         giver.agreedInLife = giver.life;
     }
 
-    /** Whoever goes leaves a quorum, but for those that died a moment ago. */
+    /** A shutdown must leave a quorum, not counting very recent crashes. */
     private void check(Node gone) {
         long others =
                 nodes.stream()

@@ -427,7 +427,7 @@ class BlockSyncTest {
                 empty.certificate());
     }
 
-    /** What follows from blocks that arrive, and from appending them. */
+    /** Returns the effects of receiving the blocks and appending them. */
     private List<SyncEffect> receive(ConnectionId from, List<CertifiedBlock> blocks) {
         List<SyncEffect> effects = new ArrayList<>(sync.received(from, blocks));
         effects.stream()

@@ -192,7 +192,7 @@ class ExtensionLinesTest {
                 2, HASH, 0, 1, List.of(HASH), KEY, new Signature(SIGNATURE), takenOver);
     }
 
-    /** Each of our messages, and each of our fields of the protocol's. */
+    /** Returns every extension message, and every v1 message with extension fields. */
     static Stream<Message> ourMessages() {
         return Stream.of(
                 new Handshake(Handshake.MAGIC, 1, "testnet", Optional.of(HELLO)),

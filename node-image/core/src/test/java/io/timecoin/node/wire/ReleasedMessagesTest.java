@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * released nodes read both forms.
  */
 class ReleasedMessagesTest {
-    /** A message a line: as JSON, and in hexadecimal digits as CBOR. Later releases come later. */
+    /** One message per line, as JSON and as CBOR in hex, in release order. */
     private static final Path RELEASED = Path.of("src/test/resources/released/messages.txt");
 
     private final MessageCodec codec = new MessageCodec();
@@ -67,7 +67,7 @@ class ReleasedMessagesTest {
         return ((Parsed.Ok) codec.parse(json.getBytes(StandardCharsets.UTF_8))).message();
     }
 
-    /** These got a field after their first release, so they are written as the newest release wrote them. */
+    /** These gained a field after their first release, so they are written as the newest release wrote them. */
     private static boolean hasFieldsSince(Message message) {
         return message instanceof ExtensionMessage.ChainStatus
                 || message instanceof FinalityMessage.LockReports

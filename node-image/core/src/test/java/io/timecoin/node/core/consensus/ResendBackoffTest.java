@@ -64,7 +64,7 @@ class ResendBackoffTest {
         assertThat(backoff.admits(PEER, proposal(6, 0, 200))).isTrue();
     }
 
-    /** When it goes to the peer, in milliseconds, if consensus offers it every 500 ms for so long. */
+    /** Returns the times, in milliseconds, at which the proposal is sent if consensus offers it every 500 ms. */
     private List<Integer> sendTimes(int millis, Proposal proposal) {
         List<Integer> times = new ArrayList<>();
         for (int now = 0; now < millis; now += 500) {

@@ -40,7 +40,7 @@ class EncryptionTest {
             in = acceptor.accept("10.0.0.1:50000");
         }
 
-        /** Everything that was sent arrives, until nobody says anything more. */
+        /** Delivers messages until neither side sends more. */
         void talk() {
             while (fromDialler < dialler.sent(out).size()
                     || fromAcceptor < acceptor.sent(in).size()) {
@@ -52,7 +52,7 @@ class EncryptionTest {
             }
         }
 
-        /** The acceptor's last line in the clear arrives, and both encrypt. */
+        /** Delivers the acceptor's last plaintext line, and encrypts both ends. */
         void encrypt(Bytes asDiallerSees, Bytes asAcceptorSees) {
             dialler.receive(out, lastInTheClear());
             acceptor.encrypted(in, asAcceptorSees);

@@ -28,7 +28,7 @@ public final class Actors {
 
     public final StubSignatures keys = new StubSignatures();
 
-    /** The lowest id dials everybody, the highest nobody. */
+    /** The node with the lowest id dials all others, and the one with the highest dials none. */
     public final LocalNode lowest;
 
     public final LocalNode middle;

@@ -329,7 +329,7 @@ class HandshakeTest {
         return acceptor.closed(id).orElseThrow();
     }
 
-    /** Shows the key of another node and signs with its own. */
+    /** Presents the key of another node and signs with its own. */
     private LocalNode impostorOf(LocalNode victim) {
         return new LocalNode(
                 new BorrowedKey(victim.signer().publicKey(), actors.keys.signer("impostor")),
