@@ -11,6 +11,7 @@ import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.simulator.check.Simulation;
+
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

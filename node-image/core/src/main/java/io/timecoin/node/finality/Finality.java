@@ -34,6 +34,7 @@ import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.finality.mempool.TopologicalSort;
 import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Step;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,8 @@
 package io.timecoin.node.net;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;
@@ -23,6 +24,10 @@ import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.MessageCodec;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -37,8 +42,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 /** Connections of nodes that encrypt, of some that do not, and of who stands between them. */
 class EncryptedSocketsTest {
