@@ -13,13 +13,14 @@ import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.Placement;
 import io.timecoin.operator.controller.resources.NodeEnvironment;
 import io.timecoin.operator.controller.resources.RevisionContent;
-import io.timecoin.operator.controller.storage.Retention;
 import io.timecoin.operator.controller.storage.StorageClasses;
 import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,15 +36,15 @@ record AuxiliaryResources(
         TimeNetworkStatus stored,
         Optional<ConditionResult> reclaimRefusal) {
     /** Condition reasons that also emit a Warning event. */
-    private static final Set<String> WARNING_REASONS =
+    private static final Set<ConditionReason> WARNING_REASONS =
             Set.of(
-                    VolumeExpansion.REFUSED,
-                    VolumeLoss.LOST,
-                    Retention.REFUSED,
-                    NodeEnvironment.IGNORED,
-                    BackupHealth.FAILED,
-                    BackupHealth.OVERDUE,
-                    FundingKey.LOST);
+                    ConditionReason.VOLUME_GROWTH_REFUSED,
+                    ConditionReason.VOLUME_LOST,
+                    ConditionReason.RECLAIM_REFUSED,
+                    ConditionReason.VARIABLE_IGNORED,
+                    ConditionReason.BACKUP_FAILED,
+                    ConditionReason.BACKUP_OVERDUE,
+                    ConditionReason.FUNDING_SECRET_MISSING);
 
     /** Reconciles these resources with the spec and returns their conditions. */
     List<ConditionResult> reconcile(

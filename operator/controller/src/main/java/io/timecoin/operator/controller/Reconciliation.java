@@ -9,7 +9,6 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RepairStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.console.ConsoleRequests;
 import io.timecoin.operator.controller.identity.Identities;
@@ -36,7 +35,10 @@ import io.timecoin.operator.rollout.Decision;
 import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Action;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,7 +138,7 @@ final class Reconciliation {
         boolean isViewStale = retention.releaseIdentity();
         retention.applyToVolumes();
         if (specProblem.isPresent()) {
-            throw new IncidentException(Incident.Reason.SPEC_UNREADABLE, specProblem.get());
+            throw new IncidentException(ConditionReason.SPEC_UNREADABLE, specProblem.get());
         }
         if (isViewStale) {
             return IMMEDIATE_REQUEUE;
@@ -212,7 +214,7 @@ final class Reconciliation {
     private Duration awaitRestore(String work) {
         Long generation = network.getMetadata().getGeneration();
         Condition waits =
-                new ConditionResult("Ready", false, "Restoring", work)
+                ConditionResult.no(ConditionType.READY, ConditionReason.RESTORING, work)
                         .condition(status.stored(), generation, operator.clock().instant());
         TimeNetworkStatus next =
                 TimeNetworkStatus.builder()
@@ -255,7 +257,8 @@ final class Reconciliation {
         findings.stream()
                 .filter(AuxiliaryResources::needsManualAction)
                 .filter(result -> result.isNewIn(previous))
-                .forEach(result -> events.emit(result.reason(), result.message(), true, now));
+                .forEach(
+                        result -> events.emit(result.reason().text(), result.message(), true, now));
         checkpoint.save(next);
         ActionExecutor actions =
                 new ActionExecutor(
@@ -280,7 +283,7 @@ final class Reconciliation {
         List<Pod> pods = cluster.all(Pod.class);
         if (!pods.isEmpty() && pods.stream().allMatch(this::belongsToPredecessor)) {
             throw new IncidentException(
-                    Incident.Reason.PREDECESSOR_GOING,
+                    ConditionReason.PREDECESSOR_GOING,
                     "Pod %s belongs to the TimeNetwork %s that was deleted earlier: waiting for it to terminate"
                             .formatted(
                                     pods.getFirst().getMetadata().getName(),
@@ -299,7 +302,7 @@ final class Reconciliation {
                 && applier.isNamespaceTerminating()) {
             cluster.find(Services.peers(network)).ifPresent(applier::delete);
             throw new IncidentException(
-                    Incident.Reason.NAMESPACE_GOING,
+                    ConditionReason.NAMESPACE_GOING,
                     "namespace %s is being deleted, and the network with it"
                             .formatted(network.getMetadata().getNamespace()));
         }

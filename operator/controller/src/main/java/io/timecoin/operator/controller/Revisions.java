@@ -11,7 +11,6 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.VersionCache;
@@ -20,6 +19,8 @@ import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.status.ConditionReason;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -115,7 +116,7 @@ final class Revisions {
         Optional<RevisionContent> stored = find(id);
         if (stored.isEmpty()) {
             throw new IncidentException(
-                    Incident.Reason.REVISION_MISSING,
+                    ConditionReason.REVISION_MISSING,
                     "ControllerRevision %s is needed but missing: change the spec to create a new one"
                             .formatted(names.revision(id)));
         }

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TlsSpec;
 import io.timecoin.operator.controller.apply.Applier;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.Metadata;
@@ -14,6 +13,8 @@ import io.timecoin.operator.controller.resources.Ownership;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
+import io.timecoin.operator.rollout.status.ConditionReason;
+
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
@@ -66,7 +67,7 @@ record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
                     .filter(text -> !text.isBlank())
                     .isEmpty()) {
                 throw new IncidentException(
-                        Incident.Reason.TLS_SECRET_MISSING,
+                        ConditionReason.TLS_SECRET_MISSING,
                         "Secret %s %s: create it with kubectl create secret tls, wait for its issuer, or remove spec.rpc.tls"
                                 .formatted(
                                         tls.secretName(),

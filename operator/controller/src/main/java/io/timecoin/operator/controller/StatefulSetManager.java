@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.identity.NetworkMembers;
 import io.timecoin.operator.controller.jobs.Repair;
@@ -21,6 +20,8 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
+import io.timecoin.operator.rollout.status.ConditionReason;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -119,7 +120,7 @@ final class StatefulSetManager {
             throws IncidentException {
         if (!revision.hasPool(masternode.pool())) {
             throw new IncidentException(
-                    Incident.Reason.REVISION_MISSING,
+                    ConditionReason.REVISION_MISSING,
                     "%s cannot join: the stable revision of %s does not include pool %s, and the rollout that added the pool failed; correct the spec so that a rollout completes, or remove the pool"
                             .formatted(masternode.name(), revision.image(), masternode.pool()));
         }

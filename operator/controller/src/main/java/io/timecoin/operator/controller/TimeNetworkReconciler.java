@@ -20,6 +20,8 @@ import io.timecoin.operator.controller.status.StatusWriter;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
+import io.timecoin.operator.rollout.status.ConditionReason;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +64,7 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
         TimeNetwork network = reading.network();
         StatusWriter status = new StatusWriter(network, context);
         Incident incident =
-                new Incident(Incident.Reason.SPEC_UNREADABLE, reading.problem().orElseThrow());
+                new Incident(ConditionReason.SPEC_UNREADABLE, reading.problem().orElseThrow());
         new StatusPublisher(
                         network, status, new EventRecorder(context.getClient(), network), operator)
                 .report(incident, status.stored());

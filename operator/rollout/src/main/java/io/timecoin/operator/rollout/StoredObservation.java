@@ -24,7 +24,10 @@ import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.network.Revision;
+import io.timecoin.operator.rollout.status.ConditionStatus;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -247,10 +250,10 @@ public final class StoredObservation {
     /** The status is not written for every block, so this assumes a current head unless blocks have stopped. */
     private Optional<Instant> lastBlock() {
         boolean stopped =
-                status.conditions().stream()
-                        .anyMatch(condition ->
-                                condition.getType().equals("BlocksAdvancing")
-                                        && condition.getStatus().equals("False"));
+                ConditionType.BLOCKS_ADVANCING
+                        .findIn(status)
+                        .filter(ConditionStatus.FALSE::matches)
+                        .isPresent();
         return stopped ? Optional.empty() : Optional.of(now);
     }
 

@@ -20,14 +20,17 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.rollout.status.ConditionReason;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes a network's objects to the API server. It never modifies objects that belong to something else, and skips
@@ -156,7 +159,7 @@ public final class Applier {
             throw e;
         }
         return new IncidentException(
-                Incident.Reason.OBJECT_REFUSED,
+                ConditionReason.OBJECT_REFUSED,
                 "%s %s is refused by the API server: %s; correct the spec, or the quota, policy or webhook that refuses it"
                         .formatted(
                                 desired.getKind(),
@@ -375,14 +378,14 @@ public final class Applier {
                         .findFirst();
         if (another.filter(owner -> isSameNamedNetwork(owner, name)).isPresent()) {
             throw new IncidentException(
-                    Incident.Reason.PREDECESSOR_GOING,
+                    ConditionReason.PREDECESSOR_GOING,
                     "%s %s belongs to the TimeNetwork %s that was deleted earlier: waiting for Kubernetes to remove it"
                             .formatted(live.getKind(), live.getMetadata().getName(), name));
         }
         boolean labelled = Labels.find(live, Labels.NETWORK).filter(name::equals).isPresent();
         if (!(labelled || live.hasOwnerReferenceFor(network)) || another.isPresent()) {
             throw new IncidentException(
-                    Incident.Reason.NAME_TAKEN,
+                    ConditionReason.NAME_TAKEN,
                     "%s %s is needed but belongs to something else: delete or rename that, or create this network under another name"
                             .formatted(live.getKind(), live.getMetadata().getName()));
         }

@@ -1,5 +1,7 @@
 package io.timecoin.operator.controller.apply;
 
+import io.timecoin.operator.rollout.status.ConditionReason;
+
 import java.io.Serial;
 
 /** Aborts a reconcile because of an {@link Incident}. */
@@ -8,7 +10,7 @@ public final class IncidentException extends Exception {
 
     private final transient Incident incident;
 
-    public IncidentException(Incident.Reason reason, String message) {
+    public IncidentException(ConditionReason reason, String message) {
         super(message);
         this.incident = new Incident(reason, message);
     }

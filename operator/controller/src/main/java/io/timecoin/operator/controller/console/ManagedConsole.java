@@ -14,7 +14,10 @@ import io.timecoin.operator.controller.resources.KeySecret;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +34,6 @@ public record ManagedConsole(
         ClusterView cluster,
         Applier applier,
         Supplier<Optional<String>> image) {
-    private static final String CONDITION = "ConsoleAvailable";
 
     /** Creates, repairs or deletes the console; returns its condition if it is enabled. */
     public Optional<ConditionResult> reconcile(List<MasternodeIdentity> masternodes) {
@@ -42,17 +44,16 @@ public record ManagedConsole(
         try {
             return Optional.of(deploy(masternodes));
         } catch (IncidentException e) {
-            return Optional.of(e.incident().toCondition(CONDITION));
+            return Optional.of(e.incident().toCondition(ConditionType.CONSOLE_AVAILABLE));
         }
     }
 
     private ConditionResult deploy(List<MasternodeIdentity> masternodes) throws IncidentException {
         Optional<String> own = image.get();
         if (own.isEmpty()) {
-            return new ConditionResult(
-                    CONDITION,
-                    false,
-                    "ImageUnknown",
+            return ConditionResult.no(
+                    ConditionType.CONSOLE_AVAILABLE,
+                    ConditionReason.IMAGE_UNKNOWN,
                     "the operator cannot read its own Pod, whose image the console runs: apply its manifests again");
         }
         Service service =
@@ -68,16 +69,14 @@ public record ManagedConsole(
         Deployment deployment =
                 applier.ensure(objects.deployment(own.get(), credentials), Optional.empty());
         return Readiness.isDeploymentReady(deployment)
-                ? new ConditionResult(
-                        CONDITION,
-                        true,
-                        "AsExpected",
+                ? ConditionResult.yes(
+                        ConditionType.CONSOLE_AVAILABLE,
+                        ConditionReason.AS_EXPECTED,
                         "Service %s is listening on port %d"
                                 .formatted(names().console(), Names.CONSOLE_PORT))
-                : new ConditionResult(
-                        CONDITION,
-                        false,
-                        "NotReady",
+                : ConditionResult.no(
+                        ConditionType.CONSOLE_AVAILABLE,
+                        ConditionReason.NOT_READY,
                         "its Pod is not ready: see kubectl describe deployment %s"
                                 .formatted(names().console()));
     }

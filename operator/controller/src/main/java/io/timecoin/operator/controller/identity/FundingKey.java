@@ -8,7 +8,6 @@ import io.timecoin.crds.v1alpha1.spec.ChainSpec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.controller.apply.Applier;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.FundingSecret;
@@ -17,7 +16,10 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.TestnetFunding;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -27,8 +29,6 @@ import java.util.Optional;
  * lists. On a joined chain, the user funds the key.
  */
 public record FundingKey(TimeNetwork network, ClusterView cluster, Applier applier) {
-    /** Condition reason while the Secret is missing. */
-    public static final String LOST = "FundingSecretMissing";
 
     /** Returns a new genesis's allocations to the key; on Testnet, creates the key if it is missing. */
     List<Genesis.Allocation> allocations() throws IncidentException {
@@ -71,10 +71,9 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
             return Optional.empty();
         }
         return Optional.of(
-                new ConditionResult(
-                        "FundingKeyAvailable",
-                        false,
-                        LOST,
+                ConditionResult.no(
+                        ConditionType.FUNDING_KEY_AVAILABLE,
+                        ConditionReason.FUNDING_SECRET_MISSING,
                         "Secret %s is gone, and its key owns the network's coins and collateral: restore it from a backup; until then no masternode can join or leave"
                                 .formatted(name)));
     }
@@ -89,7 +88,7 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
             return FundingSecret.key(secret);
         } catch (IllegalArgumentException e) {
             throw new IncidentException(
-                    Incident.Reason.KEYS_NOT_FOUND,
+                    ConditionReason.KEYS_NOT_FOUND,
                     "Secret %s has no usable entry \"%s\" for the network's coins: %s; put an Ed25519 key there, or delete the Secret to have one generated"
                             .formatted(
                                     FundingSecret.name(network), Names.KEY_ENTRY, e.getMessage()));

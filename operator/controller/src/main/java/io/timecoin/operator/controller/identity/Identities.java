@@ -12,7 +12,6 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.masternode.AdmissionRule;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.operator.controller.apply.Applier;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.VersionCache;
@@ -25,6 +24,8 @@ import io.timecoin.operator.platform.KeyedMasternode;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.status.ConditionReason;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -207,7 +208,7 @@ public final class Identities {
                         .findFirst();
         if (other.isPresent()) {
             throw new IncidentException(
-                    Incident.Reason.GENESIS_DIFFERS,
+                    ConditionReason.GENESIS_DIFFERS,
                     "ConfigMap %s holds the genesis %s, but the masternodes run the chain %s: restore the ConfigMap from a backup"
                             .formatted(names.genesis(), hash, other.get()));
         }
@@ -226,7 +227,7 @@ public final class Identities {
     private Genesis create() throws IncidentException {
         if (hasChain()) {
             throw new IncidentException(
-                    Incident.Reason.GENESIS_MISSING,
+                    ConditionReason.GENESIS_MISSING,
                     "ConfigMap %s is gone while masternodes or volumes hold its chain: restore it from a backup, or delete the TimeNetwork and its volumes and create it again"
                             .formatted(names.genesis()));
         }
@@ -243,7 +244,7 @@ public final class Identities {
             return GenesisFile.render(network, masternodes, created, coins);
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new IncidentException(
-                    Incident.Reason.GENESIS_REFUSED,
+                    ConditionReason.GENESIS_REFUSED,
                     "cannot create the genesis: %s; delete this TimeNetwork and recreate it with a valid value"
                             .formatted(e.getMessage()));
         }
@@ -261,7 +262,7 @@ public final class Identities {
         if (genesis.blockIntervalSeconds() != chain.blockInterval().duration().toSeconds()
                 || !genesis.type().name().equals(chain.network().name())) {
             throw new IncidentException(
-                    Incident.Reason.GENESIS_DIFFERS,
+                    ConditionReason.GENESIS_DIFFERS,
                     "ConfigMap %s was kept from a chain of %s with blocks every %d s, the spec asks for %s with blocks every %s: write the spec of that chain, or delete the ConfigMap, Secrets and volumes of the old one"
                             .formatted(
                                     stored.getMetadata().getName(),
@@ -279,7 +280,7 @@ public final class Identities {
         if (!genesis.hash().toHex().equals(hash)
                 || !genesis.type().name().equals(chain.network().name())) {
             throw new IncidentException(
-                    Incident.Reason.GENESIS_DIFFERS,
+                    ConditionReason.GENESIS_DIFFERS,
                     "ConfigMap %s holds the genesis %s of %s, the spec joins %s of %s: delete the ConfigMap, or write the spec of that chain"
                             .formatted(
                                     stored.getMetadata().getName(),
@@ -295,7 +296,7 @@ public final class Identities {
             return Genesis.parse(stored.getData().getOrDefault(ConfigMaps.GENESIS_FILE, ""));
         } catch (IllegalArgumentException e) {
             throw new IncidentException(
-                    Incident.Reason.GENESIS_DIFFERS,
+                    ConditionReason.GENESIS_DIFFERS,
                     "ConfigMap %s holds no genesis: %s; restore it from a backup"
                             .formatted(stored.getMetadata().getName(), e.getMessage()));
         }

@@ -9,7 +9,6 @@ import io.timecoin.crds.v1alpha1.spec.SecretRef;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.controller.apply.Applier;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.observe.VersionCache;
@@ -22,6 +21,8 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.status.ConditionReason;
+
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -123,7 +124,7 @@ public final class KeySecrets {
         Optional<Secret> secret = find(name);
         if (secret.isEmpty()) {
             throw new IncidentException(
-                    Incident.Reason.KEY_SECRET_MISSING,
+                    ConditionReason.KEY_SECRET_MISSING,
                     "Secret %s is gone, and %s is registered with its key: restore the Secret from a backup; no new key is generated, since the old one owns collateral and rewards. Without a backup, see docs/disaster-recovery.md"
                             .formatted(name, masternode.name()));
         }
@@ -131,7 +132,7 @@ public final class KeySecrets {
         Optional<PublicKey> held = derivePublicKey(secret.get());
         if (held.filter(masternode.key()::equals).isEmpty()) {
             throw new IncidentException(
-                    Incident.Reason.KEY_MISMATCH,
+                    ConditionReason.KEY_MISMATCH,
                     "Secret %s holds %s, but %s is registered with the public key %s: restore the Secret from a backup"
                             .formatted(
                                     name,
@@ -175,7 +176,7 @@ public final class KeySecrets {
         String wanted = KeySecret.source(Optional.ofNullable(pool.get().keySecretRef()));
         if (!used.get().equals(wanted)) {
             throw new IncidentException(
-                    Incident.Reason.KEY_SOURCE_CHANGED,
+                    ConditionReason.KEY_SOURCE_CHANGED,
                     "pool %s has a new key source (%s), but %s is registered with its existing key (%s): revert the pool's keySecretRef; a different key needs a new network"
                             .formatted(pool.get().name(), wanted, masternode.name(), used.get()));
         }
@@ -191,7 +192,7 @@ public final class KeySecrets {
         return derivePublicKey(secret)
                 .orElseThrow(() ->
                         new IncidentException(
-                                Incident.Reason.KEY_MISMATCH,
+                                ConditionReason.KEY_MISMATCH,
                                 "Secret %s holds no usable key: restore it from a backup, or delete it so that a new key is generated"
                                         .formatted(name)));
     }
@@ -222,7 +223,7 @@ public final class KeySecrets {
                     .orElseThrow(() -> new IllegalArgumentException("it is missing"));
         } catch (IllegalArgumentException e) {
             throw new IncidentException(
-                    Incident.Reason.KEYS_NOT_FOUND,
+                    ConditionReason.KEYS_NOT_FOUND,
                     "Secret %s has no usable entry \"%s\" for %s: %s"
                             .formatted(name, entry, wanted.name(), e.getMessage()));
         }

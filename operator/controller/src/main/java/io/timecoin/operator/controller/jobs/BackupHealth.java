@@ -3,10 +3,14 @@ package io.timecoin.operator.controller.jobs;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
+
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobStatus;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -20,13 +24,6 @@ import java.util.Optional;
  * @param lastSuccess when the newest backup was completed
  */
 public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess) {
-    /** Condition reason if the last Job failed. */
-    public static final String FAILED = "BackupFailed";
-
-    /** Condition reason if a backup is late: its Job hangs, or was never created. */
-    public static final String OVERDUE = "BackupOverdue";
-
-    static final String CONDITION = "BackedUp";
 
     /** How long after its scheduled time a backup may complete. A Job fetches only new blocks, which takes minutes. */
     static final Duration GRACE = Duration.ofHours(1);
@@ -60,10 +57,9 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
     /** Returns the health before the first backup. */
     static BackupHealth noneYet() {
         return new BackupHealth(
-                new ConditionResult(
-                        CONDITION,
-                        "Unknown",
-                        "NoBackupYet",
+                ConditionResult.unknown(
+                        ConditionType.BACKED_UP,
+                        ConditionReason.NO_BACKUP_YET,
                         "the first backup follows spec.backup.schedule once the network runs"),
                 Optional.empty());
     }
@@ -84,15 +80,12 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
                 Optional.ofNullable(status.getLastScheduleTime())
                         .map(Instant::parse)
                         .filter(made.orElse(Instant.MIN)::isBefore);
+        ConditionType type = ConditionType.BACKED_UP;
         String logs = "kubectl logs -l %s=backup".formatted(Labels.MASTERNODE);
         if (unfinished.isPresent() && (status.getActive().isEmpty() || failedBefore)) {
+            String message = "the last backup Job failed: see " + logs;
             return new BackupHealth(
-                    new ConditionResult(
-                            CONDITION,
-                            false,
-                            FAILED,
-                            "the last backup Job failed: see %s".formatted(logs)),
-                    made);
+                    ConditionResult.no(type, ConditionReason.BACKUP_FAILED, message), made);
         }
         Optional<Instant> missed =
                 next(backups.getSpec().getSchedule(), since)
@@ -103,17 +96,15 @@ public record BackupHealth(ConditionResult result, Optional<Instant> lastSuccess
             String message =
                     "the backup that was due at %s has not completed: see kubectl describe cronjob %s, and %s"
                             .formatted(missed.get(), backups.getMetadata().getName(), logs);
-            return new BackupHealth(new ConditionResult(CONDITION, false, OVERDUE, message), made);
+            return new BackupHealth(
+                    ConditionResult.no(type, ConditionReason.BACKUP_OVERDUE, message), made);
         }
-        return made.map(time ->
-                        new BackupHealth(
-                                new ConditionResult(
-                                        CONDITION,
-                                        true,
-                                        "AsExpected",
-                                        "the last backup completed at " + time),
-                                made))
-                .orElseGet(BackupHealth::noneYet);
+        if (made.isEmpty()) {
+            return noneYet();
+        }
+        String message = "the last backup completed at " + made.get();
+        return new BackupHealth(
+                ConditionResult.yes(type, ConditionReason.AS_EXPECTED, message), made);
     }
 
     /** Returns the next scheduled time; empty for a schedule that only Kubernetes can parse. */

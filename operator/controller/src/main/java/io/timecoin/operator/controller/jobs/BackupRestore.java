@@ -9,13 +9,14 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.RestoreSpec;
 import io.timecoin.crds.v1alpha1.status.RepairStep;
 import io.timecoin.operator.controller.apply.Applier;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -193,6 +194,6 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
     }
 
     private static IncidentException failed(String message) {
-        return new IncidentException(Incident.Reason.RESTORE_FAILED, message);
+        return new IncidentException(ConditionReason.RESTORE_FAILED, message);
     }
 }

@@ -1,6 +1,5 @@
 package io.timecoin.operator.controller.jobs;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -9,7 +8,10 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.resources.RevisionContent;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,7 +30,9 @@ public record ScheduledBackups(
     public Optional<BackupHealth> reconcile(Optional<RevisionContent> stable) {
         BackupSpec spec = network.getSpec().backup();
         if (spec == null) {
-            reported().ifPresent(_ -> applier.deleteIfOwned(NodeJobs.backupsReference(network)));
+            ConditionType.BACKED_UP
+                    .findIn(before)
+                    .ifPresent(_ -> applier.deleteIfOwned(NodeJobs.backupsReference(network)));
             return Optional.empty();
         }
         if (stable.isEmpty()) {
@@ -43,7 +47,7 @@ public record ScheduledBackups(
                                     NodeJobs.backups(network, spec, pool), Optional.empty())));
         } catch (IncidentException e) {
             return Optional.of(
-                    BackupHealth.noneYet().with(e.incident().toCondition(BackupHealth.CONDITION)));
+                    BackupHealth.noneYet().with(e.incident().toCondition(ConditionType.BACKED_UP)));
         }
     }
 
@@ -58,24 +62,18 @@ public record ScheduledBackups(
 
     private BackupHealth evaluate(BackupSpec spec, CronJob live) {
         boolean failedBefore =
-                reported()
-                        .filter(known -> known.getReason().equals(BackupHealth.FAILED))
+                ConditionType.BACKED_UP
+                        .findIn(before)
+                        .filter(ConditionReason.BACKUP_FAILED::matches)
                         .isPresent();
         BackupHealth health = BackupHealth.of(live, failedBefore, now);
         return applier.claim(spec.claimName()).isPresent()
                 ? health
                 : health.with(
-                        new ConditionResult(
-                                BackupHealth.CONDITION,
-                                false,
-                                "ClaimMissing",
+                        ConditionResult.no(
+                                ConditionType.BACKED_UP,
+                                ConditionReason.CLAIM_MISSING,
                                 "there is no PersistentVolumeClaim %s: create it, or correct spec.backup.claimName"
                                         .formatted(spec.claimName())));
-    }
-
-    private Optional<Condition> reported() {
-        return before.conditions().stream()
-                .filter(known -> known.getType().equals(BackupHealth.CONDITION))
-                .findFirst();
     }
 }

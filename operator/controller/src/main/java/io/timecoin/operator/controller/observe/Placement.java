@@ -7,9 +7,11 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * @param sites of the masternodes that should run; empty for one whose Pod is not scheduled
  */
 public record Placement(List<Optional<Site>> sites) {
-    private static final String CONDITION = "MasternodesSpread";
+    private static final ConditionType TYPE = ConditionType.MASTERNODES_SPREAD;
 
     /** Where a Pod runs; the zone is unknown where hosts have none or may not be read. */
     record Site(String host, Optional<String> zone) {}
@@ -35,19 +37,13 @@ public record Placement(List<Optional<Site>> sites) {
                         .flatMap(set -> MasternodeStatefulSet.identity(set).stream())
                         .filter(masternode -> masternode.tier() != Tier.NONE)
                         .filter(masternode -> !isStandby(chain, masternode.name()))
-                        .map(masternode ->
-                                cluster.find(Pod.class, names.pod(masternode.name()))
-                                        .map(PodStatusView::new)
-                                        .flatMap(pod ->
-                                                pod.host()
-                                                        .map(host ->
-                                                                new Site(
-                                                                        host,
-                                                                        pod.zone()
-                                                                                .or(() ->
-                                                                                        hosts.zone(
-                                                                                                host))))))
+                        .map(masternode -> cluster.find(Pod.class, names.pod(masternode.name())))
+                        .map(pod -> pod.flatMap(found -> site(new PodStatusView(found), hosts)))
                         .toList());
+    }
+
+    private static Optional<Site> site(PodStatusView pod, Hosts hosts) {
+        return pod.host().map(host -> new Site(host, pod.zone().or(() -> hosts.zone(host))));
     }
 
     static boolean isStandby(ChainStatus chain, String masternode) {
@@ -62,36 +58,29 @@ public record Placement(List<Optional<Site>> sites) {
             return Optional.empty();
         }
         List<Site> placed = sites.stream().flatMap(Optional::stream).toList();
-        return checkConcentration("Host", placed.stream().map(Site::host), quorum)
+        Stream<String> hosts = placed.stream().map(Site::host);
+        Stream<String> zones = placed.stream().flatMap(site -> site.zone().stream());
+        return checkConcentration("host", hosts, ConditionReason.HOST_HOLDS_TOO_MANY, quorum)
                 .or(() ->
                         checkConcentration(
-                                "Zone",
-                                placed.stream().flatMap(site -> site.zone().stream()),
-                                quorum))
-                .or(() ->
-                        Optional.of(
-                                placed.size() < sites.size()
-                                        ? new ConditionResult(
-                                                CONDITION,
-                                                "Unknown",
-                                                "PodsUnscheduled",
-                                                "%d of %d Pods are scheduled"
-                                                        .formatted(placed.size(), sites.size()))
-                                        : new ConditionResult(
-                                                CONDITION,
-                                                true,
-                                                "AsExpected",
-                                                "the quorum survives the loss of any one "
-                                                        + (placed.stream()
-                                                                        .allMatch(site ->
-                                                                                site.zone()
-                                                                                        .isPresent())
-                                                                ? "host or zone"
-                                                                : "host"))));
+                                "zone", zones, ConditionReason.ZONE_HOLDS_TOO_MANY, quorum))
+                .or(() -> Optional.of(withoutConcentration(placed)));
+    }
+
+    private ConditionResult withoutConcentration(List<Site> placed) {
+        if (placed.size() < sites.size()) {
+            String scheduled = "%d of %d Pods are scheduled".formatted(placed.size(), sites.size());
+            return ConditionResult.unknown(TYPE, ConditionReason.PODS_UNSCHEDULED, scheduled);
+        }
+        boolean hasZones = placed.stream().allMatch(site -> site.zone().isPresent());
+        return ConditionResult.yes(
+                TYPE,
+                ConditionReason.AS_EXPECTED,
+                "the quorum survives the loss of any one " + (hasZones ? "host or zone" : "host"));
     }
 
     private static Optional<ConditionResult> checkConcentration(
-            String kind, Stream<String> domains, Quorum quorum) {
+            String kind, Stream<String> domains, ConditionReason reason, Quorum quorum) {
         return domains
                 .collect(
                         Collectors.groupingBy(
@@ -101,13 +90,12 @@ public record Placement(List<Optional<Site>> sites) {
                 .max(Map.Entry.comparingByValue())
                 .filter(fullest -> fullest.getValue() > quorum.faultTolerance())
                 .map(fullest ->
-                        new ConditionResult(
-                                CONDITION,
-                                false,
-                                kind + "HoldsTooMany",
+                        ConditionResult.no(
+                                TYPE,
+                                reason,
                                 "%s %s holds %d of %d masternodes, and the quorum can tolerate losing %d: the chain halts if it fails; spread the pools with topologySpreadConstraints"
                                         .formatted(
-                                                kind.toLowerCase(Locale.ROOT),
+                                                kind,
                                                 fullest.getKey(),
                                                 fullest.getValue(),
                                                 quorum.members(),

@@ -4,27 +4,33 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Incident;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Builds and inspects the status of a network whose reconcile is blocked by an {@link Incident}. */
 public final class IncidentStatus {
-    private static final List<String> TYPES = List.of("Ready", "Degraded");
+
+    /** The conditions that report an incident. */
+    private static final Set<ConditionType> TYPES =
+            Set.of(ConditionType.READY, ConditionType.DEGRADED);
 
     private IncidentStatus() {}
 
     /** Whether a status reports an incident, which shows as the reason of its Ready condition. */
     public static boolean hasIncident(TimeNetworkStatus status) {
-        return status.conditions().stream()
-                .filter(known -> "Ready".equals(known.getType()))
-                .anyMatch(known ->
-                        Stream.of(Incident.Reason.values())
-                                .map(Incident.Reason::text)
-                                .anyMatch(known.getReason()::equals));
+        return ConditionType.READY
+                .findIn(status)
+                .flatMap(ConditionReason::of)
+                .filter(ConditionReason::isIncident)
+                .isPresent();
     }
 
     /** Carries the previous status's incident over into the new one. It is cleared only once a reconcile completes. */
@@ -33,10 +39,9 @@ public final class IncidentStatus {
         List<Condition> conditions =
                 decided.conditions().stream()
                         .map(next ->
-                                previous.conditions().stream()
-                                        .filter(_ -> TYPES.contains(next.getType()))
-                                        .filter(known -> known.getType().equals(next.getType()))
-                                        .findFirst()
+                                ConditionType.of(next)
+                                        .filter(TYPES::contains)
+                                        .flatMap(type -> type.findIn(previous))
                                         .orElse(next))
                         .toList();
         return decided.toBuilder().phase(Phase.DEGRADED).conditions(conditions).build();
@@ -45,9 +50,8 @@ public final class IncidentStatus {
     /** Whether a status reports this exact incident. */
     public static boolean reports(TimeNetworkStatus status, Incident incident) {
         return status.conditions().stream()
-                .anyMatch(known ->
-                        known.getReason().equals(incident.reason().text())
-                                && known.getMessage().equals(incident.message()));
+                .filter(incident.reason()::matches)
+                .anyMatch(known -> known.getMessage().equals(incident.message()));
     }
 
     /**
@@ -61,21 +65,21 @@ public final class IncidentStatus {
             Incident incident,
             @Nullable Long generation,
             Instant now) {
-        String reason = incident.reason().text();
-        List<Condition> conditions = new ArrayList<>();
-        conditions.add(
-                new ConditionResult("Ready", false, reason, incident.message())
-                        .condition(previous, generation, now));
-        conditions.add(
-                new ConditionResult("Degraded", true, reason, incident.message())
-                        .condition(previous, generation, now));
-        measured.conditions().stream()
-                .filter(known -> !TYPES.contains(known.getType()))
-                .forEach(conditions::add);
+        Stream<Condition> reported =
+                Stream.of(
+                                incident.toCondition(ConditionType.READY),
+                                ConditionResult.yes(
+                                        ConditionType.DEGRADED,
+                                        incident.reason(),
+                                        incident.message()))
+                        .map(result -> result.condition(previous, generation, now));
+        Stream<Condition> others =
+                measured.conditions().stream()
+                        .filter(known -> TYPES.stream().noneMatch(type -> type.matches(known)));
         return measured.toBuilder()
                 .observedGeneration(generation)
                 .phase(Phase.DEGRADED)
-                .conditions(conditions)
+                .conditions(Stream.concat(reported, others).toList())
                 .build();
     }
 }

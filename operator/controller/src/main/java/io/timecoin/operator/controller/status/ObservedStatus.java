@@ -3,16 +3,20 @@ package io.timecoin.operator.controller.status;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.status.ConditionType;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the status after a reconcile that could observe the network but not act on it. */
 public final class ObservedStatus {
     /** Conditions that describe a decision, and so stay as they were stored. */
-    private static final Set<String> DECIDED = Set.of("RolloutComplete", "Scaled", "Hibernated");
+    private static final Set<ConditionType> DECIDED =
+            Set.of(ConditionType.ROLLOUT_COMPLETE, ConditionType.SCALED, ConditionType.HIBERNATED);
 
     private ObservedStatus() {}
 
@@ -25,7 +29,7 @@ public final class ObservedStatus {
         Map<String, Condition> conditions = new LinkedHashMap<>();
         stored.conditions().forEach(known -> conditions.put(known.getType(), known));
         fresh.conditions().stream()
-                .filter(measured -> !DECIDED.contains(measured.getType()))
+                .filter(measured -> DECIDED.stream().noneMatch(type -> type.matches(measured)))
                 .forEach(measured -> conditions.put(measured.getType(), measured));
         return stored.toBuilder()
                 .phase(fresh.phase())

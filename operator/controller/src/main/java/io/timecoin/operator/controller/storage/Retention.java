@@ -23,24 +23,26 @@ import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies {@code storage.reclaim} to the objects that exist. A network can be deleted at any moment, so this comes before every step
  * that can block a reconcile, and depends on none of them.
  */
 public final class Retention {
-    /** Reason of the condition {@code VolumesMatch} if the API server rejects a change of the reclaim policy. */
-    public static final String REFUSED = "ReclaimRefused";
 
     private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
 
@@ -95,10 +97,9 @@ public final class Retention {
         return refused.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new ConditionResult(
-                                VolumeExpansion.TYPE,
-                                false,
-                                REFUSED,
+                        ConditionResult.no(
+                                ConditionType.VOLUMES_MATCH,
+                                ConditionReason.RECLAIM_REFUSED,
                                 "storage.reclaim is not in effect: %s; allow the change, or wake the masternodes, before you delete the network"
                                         .formatted(MessageText.abbreviate(refused))));
     }

@@ -6,13 +6,14 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.crds.v1alpha1.spec.StorageSpec;
-import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.status.ConditionReason;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -69,7 +70,7 @@ public final class VolumeClaims {
         Optional<List<String>> known = name == null ? Optional.empty() : classes.names();
         if (known.isPresent() && !known.get().contains(name)) {
             throw new IncidentException(
-                    Incident.Reason.STORAGE_CLASS_MISSING,
+                    ConditionReason.STORAGE_CLASS_MISSING,
                     "storage class %s of pool %s does not exist (there are: %s): create it, or delete this TimeNetwork and create it with one of those"
                             .formatted(
                                     name,

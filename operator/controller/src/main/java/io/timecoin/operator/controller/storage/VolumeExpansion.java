@@ -9,8 +9,11 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +21,7 @@ import java.util.Optional;
 
 /** Expands volumes to the size in the spec, online and without restarting Pods. */
 public final class VolumeExpansion {
-    /** Condition reason if the expansion needs manual action. */
-    public static final String REFUSED = "VolumeGrowthRefused";
 
-    static final String TYPE = "VolumesMatch";
     private static final String STORAGE = "storage";
 
     /** HTTP status for a change that is well-formed but invalid. */
@@ -52,22 +52,22 @@ public final class VolumeExpansion {
                     .ifPresent(storage -> expand(claim, storage.size()));
         }
         if (!refused.isEmpty()) {
-            return new ConditionResult(
-                    TYPE,
-                    false,
-                    REFUSED,
+            return ConditionResult.no(
+                    ConditionType.VOLUMES_MATCH,
+                    ConditionReason.VOLUME_GROWTH_REFUSED,
                     MessageText.abbreviate(refused)
                             + "; set allowVolumeExpansion on the class, or add a pool with"
                             + " another class and shrink this one");
         }
         return growing.isEmpty()
-                ? new ConditionResult(
-                        TYPE,
-                        true,
-                        "AsExpected",
+                ? ConditionResult.yes(
+                        ConditionType.VOLUMES_MATCH,
+                        ConditionReason.AS_EXPECTED,
                         MessageText.count(all.size(), "volume") + " as large as the spec asks for")
-                : new ConditionResult(
-                        TYPE, false, "VolumesGrowing", MessageText.abbreviate(growing));
+                : ConditionResult.no(
+                        ConditionType.VOLUMES_MATCH,
+                        ConditionReason.VOLUMES_GROWING,
+                        MessageText.abbreviate(growing));
     }
 
     private void expand(PersistentVolumeClaim claim, String size) {

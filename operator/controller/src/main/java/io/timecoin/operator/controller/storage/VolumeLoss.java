@@ -10,8 +10,11 @@ import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +23,6 @@ import java.util.Optional;
  * deleted one, so each StatefulSet and its claim are marked with a shared id.
  */
 public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier applier) {
-    /** Reason of the condition {@code VolumesMatch} while a volume is lost. */
-    public static final String LOST = "VolumeLost";
 
     /**
      * Marks a new or replaced volume once its masternode is ready: until then the claim may be left over from a deleted network.
@@ -56,10 +57,9 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
                                 .formatted(Labels.VOLUME)
                         : "a masternode with an empty volume syncs the chain from its peers";
         return Optional.of(
-                new ConditionResult(
-                        VolumeExpansion.TYPE,
-                        false,
-                        LOST,
+                ConditionResult.no(
+                        ConditionType.VOLUMES_MATCH,
+                        ConditionReason.VOLUME_LOST,
                         MessageText.abbreviate(lost) + "; " + advice));
     }
 

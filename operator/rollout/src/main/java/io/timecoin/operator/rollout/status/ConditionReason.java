@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
+
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -48,8 +49,7 @@ public enum ConditionReason {
     ROLLED_BACK("RolledBack"),
     /** The rollout failed and could not be rolled back. */
     FAILED("Failed"),
-    /** The platform refuses to create a masternode. */
-    OBJECT_REFUSED("ObjectRefused"),
+
     /** A rollout waits for the maintenance window. */
     OUTSIDE_WINDOW("OutsideWindow"),
     /** A rollout holds at its canaries for {@code rollout.soak}. */
@@ -115,12 +115,50 @@ public enum ConditionReason {
     /** One host holds more masternodes than the quorum can tolerate losing. */
     HOST_HOLDS_TOO_MANY("HostHoldsTooMany"),
     /** One zone holds more masternodes than the quorum can tolerate losing. */
-    ZONE_HOLDS_TOO_MANY("ZoneHoldsTooMany");
+    ZONE_HOLDS_TOO_MANY("ZoneHoldsTooMany"),
+    /** The key Secret of a registered masternode is missing. */
+    KEY_SECRET_MISSING("KeySecretMissing", true),
+    /** A key Secret holds no key, or not the registered one. */
+    KEY_MISMATCH("KeyMismatch", true),
+    /** A user-supplied Secret has no usable key. */
+    KEYS_NOT_FOUND("KeysNotFound", true),
+    /** The spec names a key source other than the one that the masternodes' keys came from. */
+    KEY_SOURCE_CHANGED("KeySourceChanged", true),
+    /** The genesis is missing while masternodes run its chain. */
+    GENESIS_MISSING("GenesisMissing", true),
+    /** The stored genesis belongs to a different chain than the spec describes. */
+    GENESIS_DIFFERS("GenesisDiffers", true),
+    /** The spec yields an invalid genesis. */
+    GENESIS_REFUSED("GenesisRefused", true),
+    /** An object name that the network needs is taken by something else. */
+    NAME_TAKEN("NameTaken", true),
+    /** A deleted network of the same name is still terminating. */
+    PREDECESSOR_GOING("PredecessorGoing", true),
+    /** The network's namespace is terminating. */
+    NAMESPACE_GOING("NamespaceGoing", true),
+    /** The platform rejects an object built from the spec. */
+    OBJECT_REFUSED("ObjectRefused", true),
+    /** The stored spec has a value that the operator cannot parse. */
+    SPEC_UNREADABLE("SpecUnreadable", true),
+    /** The storage class of a new volume does not exist. */
+    STORAGE_CLASS_MISSING("StorageClassMissing", true),
+    /** The Secret that spec.rpc.tls names is missing or incomplete. */
+    TLS_SECRET_MISSING("TlsSecretMissing", true),
+    /** A new network cannot be restored from the backup that its spec names. */
+    RESTORE_FAILED("RestoreFailed", true),
+    /** The Pod templates of a revision are missing. */
+    REVISION_MISSING("RevisionMissing", true);
 
     private final String text;
+    private final boolean incident;
 
     ConditionReason(String text) {
+        this(text, false);
+    }
+
+    ConditionReason(String text, boolean incident) {
         this.text = text;
+        this.incident = incident;
     }
 
     /** Returns the condition's reason; empty if only a newer operator knows it. */
@@ -130,6 +168,11 @@ public enum ConditionReason {
 
     public String text() {
         return text;
+    }
+
+    /** Whether {@code Ready} with this reason reports an incident: a problem that blocks the operator's reconcile. */
+    public boolean isIncident() {
+        return incident;
     }
 
     /** Whether the condition has this reason. */

@@ -1,50 +1,50 @@
 package io.timecoin.operator.rollout.status;
 
+import static io.timecoin.operator.rollout.status.ConditionResult.no;
+import static io.timecoin.operator.rollout.status.ConditionResult.unknown;
+import static io.timecoin.operator.rollout.status.ConditionResult.yes;
+
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.util.List;
+import java.util.Optional;
 
 /** Evaluates the conditions of a hibernated network and of individually hibernated masternodes. */
 final class HibernationConditions {
     private HibernationConditions() {}
 
-    /** Adds the conditions that replace the health conditions of a running network. */
-    static void addForNetwork(ReconcileContext context, Conditions conditions) {
+    /** Returns the conditions that replace the health conditions of a running network. */
+    static List<ConditionResult> ofNetwork(ReconcileContext context) {
         ConditionReason reason = ConditionReason.HIBERNATED;
         long running =
                 context.input().roster().all().stream()
                         .filter(one -> one.instance().isPresent())
                         .count();
         String asked = "the network is hibernated by spec.hibernated";
-        conditions.no(
-                ConditionType.READY,
-                reason,
-                running == 0
-                        ? asked
-                        : asked + "; still to stop: " + MessageText.count(running, "masternode"));
-        conditions.unknown(ConditionType.HANDSHAKES_HEALTHY, reason, asked);
-        conditions.no(
-                ConditionType.BLOCKS_ADVANCING,
-                reason,
-                "the chain is kept at height " + context.input().chain().status().height());
-        conditions.no(ConditionType.PAYMENTS_FINAL, reason, asked);
-        conditions.unknown(ConditionType.VERSIONS_MATCH, reason, asked);
+        String stopping = "; still to stop: " + MessageText.count(running, "masternode");
+        String kept = "the chain is kept at height " + context.input().chain().status().height();
+        return List.of(
+                no(ConditionType.READY, reason, running == 0 ? asked : asked + stopping),
+                unknown(ConditionType.HANDSHAKES_HEALTHY, reason, asked),
+                no(ConditionType.BLOCKS_ADVANCING, reason, kept),
+                no(ConditionType.PAYMENTS_FINAL, reason, asked),
+                unknown(ConditionType.VERSIONS_MATCH, reason, asked));
     }
 
-    /** Adds the {@code Hibernated} condition, unless {@code spec.hibernate} is empty. */
-    static void addForMasternodes(HibernatedNodes hibernated, Conditions conditions) {
-        List<String> refused = hibernated.describeRefusals();
+    /** Returns the {@code Hibernated} condition, unless {@code spec.hibernate} is empty. */
+    static Optional<ConditionResult> ofMasternodes(HibernatedNodes nodes) {
+        ConditionType type = ConditionType.HIBERNATED;
+        List<String> refused = nodes.describeRefusals();
         if (!refused.isEmpty()) {
-            conditions.no(
-                    ConditionType.HIBERNATED,
-                    ConditionReason.CANNOT_SLEEP,
-                    MessageText.abbreviate(refused));
-        } else if (!hibernated.hibernated().isEmpty()) {
-            conditions.yes(
-                    ConditionType.HIBERNATED,
-                    ConditionReason.AS_EXPECTED,
-                    "hibernated: " + MessageText.abbreviate(hibernated.hibernated()));
+            return Optional.of(
+                    no(type, ConditionReason.CANNOT_SLEEP, MessageText.abbreviate(refused)));
         }
+        if (nodes.hibernated().isEmpty()) {
+            return Optional.empty();
+        }
+        String hibernated = "hibernated: " + MessageText.abbreviate(nodes.hibernated());
+        return Optional.of(yes(type, ConditionReason.AS_EXPECTED, hibernated));
     }
 }

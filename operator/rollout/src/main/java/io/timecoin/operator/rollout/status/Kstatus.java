@@ -1,12 +1,13 @@
 package io.timecoin.operator.rollout.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,27 +15,23 @@ import java.util.stream.Stream;
  * the other conditions. By kstatus convention each is present only while it is true, and never both.
  */
 public final class Kstatus {
-    static final String RECONCILING = "Reconciling";
-    static final String STALLED = "Stalled";
 
     /** Reasons of {@code Degraded} that need not fail a pipeline: the chain continues, or they are transient. */
-    private static final Set<String> TOLERATED =
+    private static final Set<ConditionReason> TOLERATED =
             Set.of(
-                    ConditionReason.MASTERNODES_DOWN.text(),
-                    ConditionReason.MASTERNODES_HALTED.text(),
-                    "PredecessorGoing");
+                    ConditionReason.MASTERNODES_DOWN,
+                    ConditionReason.MASTERNODES_HALTED,
+                    ConditionReason.PREDECESSOR_GOING);
 
     /** Reasons for which a rollout or scaling stays unfinished without manual action. */
-    private static final Set<String> STALLED_REASONS =
-            Stream.of(
-                            ConditionReason.ROLLED_BACK,
-                            ConditionReason.FAILED,
-                            ConditionReason.ADMISSION_CLOSED,
-                            ConditionReason.UNCONFIRMED,
-                            ConditionReason.LEAVE_REFUSED,
-                            ConditionReason.COLLATERAL_MISSING)
-                    .map(ConditionReason::text)
-                    .collect(Collectors.toUnmodifiableSet());
+    private static final Set<ConditionReason> STALLED_REASONS =
+            Set.of(
+                    ConditionReason.ROLLED_BACK,
+                    ConditionReason.FAILED,
+                    ConditionReason.ADMISSION_CLOSED,
+                    ConditionReason.UNCONFIRMED,
+                    ConditionReason.LEAVE_REFUSED,
+                    ConditionReason.COLLATERAL_MISSING);
 
     private Kstatus() {}
 
@@ -45,12 +42,19 @@ public final class Kstatus {
      */
     public static TimeNetworkStatus addTo(
             TimeNetworkStatus status, TimeNetworkStatus previous, Instant now) {
+        Optional<Condition> stalled = stalled(status);
+        ConditionType type =
+                stalled.isPresent() ? ConditionType.STALLED : ConditionType.RECONCILING;
+        String since = ConditionResult.transitionTime(type, ConditionStatus.TRUE, previous, now);
         Optional<Condition> summary =
-                stalled(status)
-                        .map(cause -> summaryOf(STALLED, cause))
-                        .or(() -> reconciling(status).map(cause -> summaryOf(RECONCILING, cause)))
-                        .map(result ->
-                                result.condition(previous, status.observedGeneration(), now));
+                stalled.or(() -> reconciling(status))
+                        .map(cause ->
+                                new ConditionBuilder(cause)
+                                        .withType(type.text())
+                                        .withStatus(ConditionStatus.TRUE.text())
+                                        .withObservedGeneration(status.observedGeneration())
+                                        .withLastTransitionTime(since)
+                                        .build());
         Stream<Condition> others = status.conditions().stream().filter(one -> !isSummary(one));
         return status.toBuilder()
                 .conditions(Stream.concat(others, summary.stream()).toList())
@@ -59,15 +63,17 @@ public final class Kstatus {
 
     /** Whether the condition only repeats another one. */
     static boolean isSummary(Condition condition) {
-        return RECONCILING.equals(condition.getType()) || STALLED.equals(condition.getType());
+        return ConditionType.RECONCILING.matches(condition)
+                || ConditionType.STALLED.matches(condition);
     }
 
     private static Optional<Condition> stalled(TimeNetworkStatus status) {
-        return find(status, ConditionType.DEGRADED)
-                .filter(degraded -> isTrue(degraded) && !TOLERATED.contains(degraded.getReason()))
+        return ConditionType.DEGRADED
+                .findIn(status)
+                .filter(degraded -> isTrue(degraded) && !hasReason(degraded, TOLERATED))
                 .or(() ->
                         unfinished(status)
-                                .filter(one -> STALLED_REASONS.contains(one.getReason()))
+                                .filter(one -> hasReason(one, STALLED_REASONS))
                                 .findFirst());
     }
 
@@ -75,28 +81,23 @@ public final class Kstatus {
         return unfinished(status)
                 .findFirst()
                 .or(() ->
-                        find(status, ConditionType.READY)
+                        ConditionType.READY
+                                .findIn(status)
                                 .filter(ready -> !isTrue(ready) || status.phase() == Phase.WAKING))
                 .filter(_ -> status.phase() != Phase.HIBERNATED);
     }
 
     private static Stream<Condition> unfinished(TimeNetworkStatus status) {
         return Stream.of(ConditionType.ROLLOUT_COMPLETE, ConditionType.SCALED)
-                .flatMap(type -> find(status, type).stream())
+                .flatMap(type -> type.findIn(status).stream())
                 .filter(one -> !isTrue(one));
     }
 
-    private static ConditionResult summaryOf(String type, Condition cause) {
-        return new ConditionResult(type, true, cause.getReason(), cause.getMessage());
-    }
-
-    private static Optional<Condition> find(TimeNetworkStatus status, ConditionType type) {
-        return status.conditions().stream()
-                .filter(one -> type.text().equals(one.getType()))
-                .findFirst();
+    private static boolean hasReason(Condition condition, Set<ConditionReason> reasons) {
+        return ConditionReason.of(condition).filter(reasons::contains).isPresent();
     }
 
     private static boolean isTrue(Condition condition) {
-        return "True".equals(condition.getStatus());
+        return ConditionStatus.TRUE.matches(condition);
     }
 }

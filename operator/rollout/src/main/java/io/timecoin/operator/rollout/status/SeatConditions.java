@@ -1,5 +1,8 @@
 package io.timecoin.operator.rollout.status;
 
+import static io.timecoin.operator.rollout.status.ConditionResult.no;
+import static io.timecoin.operator.rollout.status.ConditionResult.yes;
+
 import io.timecoin.node.status.Seats;
 import io.timecoin.operator.rollout.network.ExternalVoter;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -7,33 +10,27 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.ObservedSeats;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Evaluates the {@code Seated} and {@code FaultTolerant} conditions, which an open chain has under rule set 3. */
-final class SeatConditions {
+record SeatConditions(Network network) {
     /** Node IDs in a command; the next ones appear when these are endorsed. About 1 kB. */
     private static final int IDS_IN_COMMAND = 16;
 
     /** The fewest seats that tolerate a faulty voter; nobody is unseated for silence below them. */
     private static final int TOLERANT_SEATS = 4;
 
-    private final Network network;
-    private final Conditions conditions;
-
-    private SeatConditions(Network network, Conditions conditions) {
-        this.network = network;
-        this.conditions = conditions;
-    }
-
-    static void addTo(Conditions conditions, Network network) {
-        if (network.seats().isByMotion()) {
-            SeatConditions findings = new SeatConditions(network, conditions);
-            findings.seated();
-            findings.faultTolerant();
+    List<ConditionResult> evaluate() {
+        if (!network.seats().isByMotion()) {
+            return List.of();
         }
+        List<Masternode> standbys = network.masternodes(network::isStandby);
+        boolean isRegistered = !standbys.isEmpty() || network.seatsHeld() > 0;
+        return isRegistered ? List.of(seated(standbys), faultTolerant()) : List.of(faultTolerant());
     }
 
     /** Describes the seats that {@code Scaled} waits for once all masternodes are registered. */
@@ -43,39 +40,37 @@ final class SeatConditions {
                 .map(standbys -> "waiting for a block that seats " + names(standbys));
     }
 
-    private void seated() {
+    private ConditionResult seated(List<Masternode> standbys) {
         ConditionType type = ConditionType.SEATED;
-        List<Masternode> standbys = network.masternodes(network::isStandby);
         List<Masternode> newcomers =
                 standbys.stream().filter(one -> !standby(one).unseated()).toList();
         int taken = network.quorum().members();
         if (standbys.isEmpty()) {
-            if (network.seatsHeld() > 0) {
-                String held =
-                        "this network holds %d of %d seats".formatted(network.seatsHeld(), taken);
-                conditions.yes(type, ConditionReason.AS_EXPECTED, held);
-            }
-        } else if (taken >= ObservedSeats.MAX_SEATS) {
-            conditions.no(
+
+            String held = "this network holds %d of %d seats".formatted(network.seatsHeld(), taken);
+            return yes(type, ConditionReason.AS_EXPECTED, held);
+        }
+        if (taken >= ObservedSeats.MAX_SEATS) {
+            return no(
                     type,
                     ConditionReason.NO_FREE_SEAT,
                     "no seat for %s: all %d are taken".formatted(names(standbys), taken));
-        } else if (newcomers.isEmpty()) {
-            conditions.no(
+        }
+        if (newcomers.isEmpty()) {
+            return no(
                     type,
                     ConditionReason.UNSEATED,
                     "unseated for silence: %s; a seat is given back after an hour at the head of the chain"
                             .formatted(names(standbys)));
-        } else if (network.isShared() && network.votesHeld() < network.quorum().votes()) {
-            conditions.no(
-                    type, ConditionReason.ENDORSEMENT_MISSING, missingEndorsements(newcomers));
-        } else {
-            conditions.no(
-                    type,
-                    ConditionReason.SEATING,
-                    "no seat yet for %s: this network's voters seat a standby once it follows the chain"
-                            .formatted(names(newcomers)));
         }
+        if (network.isShared() && network.votesHeld() < network.quorum().votes()) {
+            return no(type, ConditionReason.ENDORSEMENT_MISSING, missingEndorsements(newcomers));
+        }
+        return no(
+                type,
+                ConditionReason.SEATING,
+                "no seat yet for %s: this network's voters seat a standby once it follows the chain"
+                        .formatted(names(newcomers)));
     }
 
     /** Endorsements are private to each owner, so this names all who can give one. */
@@ -98,29 +93,29 @@ final class SeatConditions {
         return network.nodeId(masternode).flatMap(network.seats()::standby).orElseThrow();
     }
 
-    private void faultTolerant() {
+    private ConditionResult faultTolerant() {
         ConditionType type = ConditionType.FAULT_TOLERANT;
         int taken = network.quorum().members();
         List<String> absent = absentVoters();
         if (taken < TOLERANT_SEATS) {
-            conditions.no(
+            return no(
                     type,
                     ConditionReason.TOO_FEW_SEATS,
                     "with %s the chain tolerates no faulty voter (f = 0); add or endorse masternodes until it has %d"
                             .formatted(MessageText.count(taken, "seat"), TOLERANT_SEATS));
-        } else if (taken == TOLERANT_SEATS && !absent.isEmpty()) {
-            conditions.no(
+        }
+        if (taken == TOLERANT_SEATS && !absent.isEmpty()) {
+            return no(
                     type,
                     ConditionReason.ABSENT_VOTER_SEATED,
                     "absent but still seated: %s; none of the last %d voters is unseated for silence, so bring it back, or add or endorse a masternode to replace it"
                             .formatted(MessageText.abbreviate(absent), TOLERANT_SEATS));
-        } else {
-            conditions.yes(
-                    type,
-                    ConditionReason.AS_EXPECTED,
-                    "%d seats tolerate %s"
-                            .formatted(taken, MessageText.count((taken - 1) / 3, "faulty voter")));
         }
+        return yes(
+                type,
+                ConditionReason.AS_EXPECTED,
+                "%d seats tolerate %s"
+                        .formatted(taken, MessageText.count((taken - 1) / 3, "faulty voter")));
     }
 
     /** Voters that are down, and for longer than a restart takes: no own node counts them as active. */

@@ -2,12 +2,11 @@ package io.timecoin.operator.rollout.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+
 import java.util.List;
 
 /** Selects the conditions that need a user's attention. */
 public final class UnhealthyConditions {
-    /** Ignored, because it is always false on a single-node cluster. */
-    private static final String SPREAD = "MasternodesSpread";
 
     private UnhealthyConditions() {}
 
@@ -17,13 +16,17 @@ public final class UnhealthyConditions {
     }
 
     private static boolean isHealthy(Condition condition) {
-        if (Kstatus.isSummary(condition) || SPREAD.equals(condition.getType())) {
+        // MasternodesSpread is always False on a single-node cluster.
+        if (Kstatus.isSummary(condition) || ConditionType.MASTERNODES_SPREAD.matches(condition)) {
             return true;
         }
-        if (ConditionReason.PEER_FLAPPING.text().equals(condition.getReason())) {
+        if (ConditionReason.PEER_FLAPPING.matches(condition)) {
             return false;
         }
-        boolean isOfTrouble = ConditionType.DEGRADED.text().equals(condition.getType());
-        return (isOfTrouble ? "False" : "True").equals(condition.getStatus());
+        ConditionStatus healthy =
+                ConditionType.DEGRADED.matches(condition)
+                        ? ConditionStatus.FALSE
+                        : ConditionStatus.TRUE;
+        return healthy.matches(condition);
     }
 }

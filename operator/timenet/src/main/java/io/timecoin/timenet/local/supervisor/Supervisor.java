@@ -10,10 +10,16 @@ import io.timecoin.operator.rollout.Rollout;
 import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
+import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.local.state.JoinedGenesis;
 import io.timecoin.timenet.local.state.NodeFiles;
 import io.timecoin.timenet.state.NetworkFolder;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,8 +27,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the reconcile loop of one local network.
@@ -41,8 +45,6 @@ public final class Supervisor {
 
     /** The longest poll interval for a small network, so that a stopped or crashed node is noticed. */
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(1);
-
-    private static final String NOT_OBSERVED = "NotObserved";
 
     private final NetworkFolder network;
     private final LocalDriver driver;
@@ -105,8 +107,12 @@ public final class Supervisor {
         String message = "the supervisor cannot observe the network: " + cause.getMessage();
         List<Condition> conditions =
                 Stream.of(
-                                new ConditionResult("Ready", "Unknown", NOT_OBSERVED, message),
-                                new ConditionResult("Degraded", true, NOT_OBSERVED, message))
+                                ConditionResult.unknown(
+                                        ConditionType.READY, ConditionReason.NOT_OBSERVED, message),
+                                ConditionResult.yes(
+                                        ConditionType.DEGRADED,
+                                        ConditionReason.NOT_OBSERVED,
+                                        message))
                         .map(result ->
                                 result.condition(
                                         previous, previous.observedGeneration(), clock.instant()))

@@ -1,0 +1,192 @@
+package io.timecoin.operator.rollout.status;
+
+import static io.timecoin.operator.rollout.status.ConditionResult.no;
+import static io.timecoin.operator.rollout.status.ConditionResult.unknown;
+import static io.timecoin.operator.rollout.status.ConditionResult.yes;
+
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.operator.rollout.network.ContainerState;
+import io.timecoin.operator.rollout.network.Masternode;
+import io.timecoin.operator.rollout.network.Network;
+import io.timecoin.operator.rollout.network.NodeLiveness;
+import io.timecoin.operator.rollout.reconcile.QuorumBudget;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.text.MessageText;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Evaluates the conditions that describe the health of a running network, and {@code Degraded}. */
+record HealthConditions(ReconcileContext context, Network network) {
+    ConditionResult ready() {
+        String quorum = QuorumBudget.describe(network);
+        if (network.lacksQuorum()) {
+            ConditionReason reason = quorumReason();
+            return no(
+                    ConditionType.READY,
+                    reason,
+                    reason == ConditionReason.QUORUM_LOST
+                            ? QuorumBudget.describeWithAdvice(network)
+                            : quorum);
+        }
+        if (network.live() + network.terminatingSigners() >= network.quorum().votes()) {
+            return yes(ConditionType.READY, ConditionReason.AS_EXPECTED, quorum);
+        }
+        return unknown(ConditionType.READY, ConditionReason.NO_ANSWER, quorum);
+    }
+
+    private ConditionReason quorumReason() {
+        if (isResuming()) {
+            return ConditionReason.WAKING;
+        }
+        return context.stable().isEmpty()
+                ? ConditionReason.BOOTSTRAPPING
+                : ConditionReason.QUORUM_LOST;
+    }
+
+    private boolean isResuming() {
+        return context.input().hibernation().isPresent() && !context.input().isHibernated();
+    }
+
+    ConditionResult handshakesHealthy(ConnectionMatrix matrix) {
+        ConditionType type = ConditionType.HANDSHAKES_HEALTHY;
+        String counted = matrix.counts().summary() + " connections";
+        List<String> flapping = Members.flapping(network);
+        if (matrix.isComplete() && !flapping.isEmpty()) {
+            String who =
+                    "%s, but those with %s keep dropping within a minute; a reference node accepts only one per IP address"
+                            .formatted(counted, MessageText.abbreviate(flapping));
+            return yes(type, ConditionReason.PEER_FLAPPING, who);
+        }
+        if (matrix.isComplete()) {
+            return yes(type, ConditionReason.AS_EXPECTED, counted);
+        }
+        if (network.head().isEmpty()) {
+            return unknown(type, ConditionReason.NO_ANSWER, "no masternode answers");
+        }
+        if (matrix.missing().isEmpty()) {
+            String duplicates = counted + ", " + matrix.counts().duplicate() + " of them twice";
+            return no(type, ConditionReason.CONNECTIONS_MISSING, duplicates);
+        }
+        String missing = counted + ", missing: " + MessageText.abbreviate(matrix.missing());
+        return no(type, ConditionReason.CONNECTIONS_MISSING, missing);
+    }
+
+    /** The message omits the height of an advancing chain, or the condition would be rewritten for every block. */
+    ConditionResult blocksAdvancing() {
+        ConditionType type = ConditionType.BLOCKS_ADVANCING;
+        List<String> silent = Members.silent(network, context.input().blockInterval());
+        if (context.input().isHalted()) {
+            ChainStatus chain = context.input().chain().status();
+            String since = "height %d since %s".formatted(chain.height(), chain.advancedAt());
+            return no(type, ConditionReason.BLOCKS_STOPPED, since);
+        }
+        if (network.head().isEmpty()) {
+            return unknown(type, ConditionReason.NO_ANSWER, "no masternode answers");
+        }
+        if (network.lacksQuorum()) {
+            return no(type, quorumReason(), QuorumBudget.describe(network));
+        }
+        if (network.height() == 0) {
+            return unknown(type, ConditionReason.BOOTSTRAPPING, "waiting for the first block");
+        }
+        if (aheadOfClock().isPresent()) {
+            return no(type, ConditionReason.CHAIN_AHEAD_OF_CLOCK, aheadOfClock().get());
+        }
+        if (!silent.isEmpty()) {
+            String who =
+                    "blocks are advancing, but these live masternodes sign none: "
+                            + MessageText.abbreviate(silent);
+            return yes(type, ConditionReason.MEMBERS_SILENT, who);
+        }
+        return yes(type, ConditionReason.AS_EXPECTED, "blocks are advancing");
+    }
+
+    private Optional<String> aheadOfClock() {
+        return context.input()
+                .chain()
+                .aheadOfClockUntil(context.input().blockInterval(), context.input().now())
+                .map(slot ->
+                        "the chain is ahead of the clock, so no block comes before %s; check the clocks of the hosts, and wait"
+                                .formatted(slot.plus(context.input().blockInterval())));
+    }
+
+    ConditionResult paymentsFinal() {
+        ConditionType type = ConditionType.PAYMENTS_FINAL;
+        if (network.head().isEmpty()) {
+            return unknown(type, ConditionReason.NO_ANSWER, "no masternode answers");
+        }
+        if (network.lacksQuorum()) {
+            return no(type, quorumReason(), QuorumBudget.describe(network));
+        }
+        if (Members.lackApprovers(network)) {
+            return no(type, ConditionReason.PAYMENTS_STOPPED, Members.describeApprovers(network));
+        }
+        return yes(type, ConditionReason.AS_EXPECTED, "payments become final");
+    }
+
+    ConditionResult degraded() {
+        ConditionType type = ConditionType.DEGRADED;
+        Optional<ConditionResult> stopped =
+                RolloutCondition.ofUnresolved(context)
+                        .filter(rollout ->
+                                rollout.reason() == ConditionReason.FAILED
+                                        || rollout.reason() == ConditionReason.PAUSED);
+        List<String> down =
+                network.masternodes(one -> network.liveness(one) == NodeLiveness.DOWN).stream()
+                        .map(Masternode::name)
+                        .toList();
+        if (stopped.isPresent()) {
+            return yes(type, stopped.get().reason(), stopped.get().message());
+        }
+        if (context.input().isHibernated()) {
+            return no(type, ConditionReason.HIBERNATED, "the network is hibernated");
+        }
+        if (!refused().isEmpty()) {
+            return yes(type, ConditionReason.OBJECT_REFUSED, MessageText.abbreviate(refused()));
+        }
+        if (isResuming()) {
+            return no(type, ConditionReason.WAKING, QuorumBudget.describe(network));
+        }
+        if (context.active().isPresent() || context.stable().isEmpty()) {
+            return no(type, ConditionReason.IN_PROGRESS, "a rollout is in progress");
+        }
+        if (network.lacksQuorum()) {
+            return yes(type, ConditionReason.QUORUM_LOST, QuorumBudget.describeWithAdvice(network));
+        }
+        if (context.input().isHalted()) {
+            String height = "no block above height " + context.input().chain().status().height();
+            return yes(type, ConditionReason.BLOCKS_STOPPED, height);
+        }
+        if (Members.lackApprovers(network)) {
+            return yes(type, ConditionReason.PAYMENTS_STOPPED, Members.describeApprovers(network));
+        }
+        if (aheadOfClock().isPresent()) {
+            return yes(type, ConditionReason.CHAIN_AHEAD_OF_CLOCK, aheadOfClock().get());
+        }
+        if (!Members.halted(network).isEmpty()) {
+            return yes(
+                    type,
+                    ConditionReason.MASTERNODES_HALTED,
+                    MessageText.abbreviate(Members.halted(network)));
+        }
+        if (!down.isEmpty()) {
+            return yes(
+                    type,
+                    ConditionReason.MASTERNODES_DOWN,
+                    "down: " + MessageText.abbreviate(down));
+        }
+        return no(type, ConditionReason.AS_EXPECTED, "no manual action is needed");
+    }
+
+    /** Returns the masternodes that the platform refuses to create, each with the platform's message. */
+    private List<String> refused() {
+        return context.input().roster().all().stream()
+                .flatMap(one ->
+                        one.container() instanceof ContainerState.Refused(String message)
+                                ? Stream.of(one.name() + ": " + message)
+                                : Stream.empty())
+                .toList();
+    }
+}

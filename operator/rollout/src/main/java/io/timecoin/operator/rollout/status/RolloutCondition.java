@@ -1,0 +1,90 @@
+package io.timecoin.operator.rollout.status;
+
+import static io.timecoin.operator.rollout.status.ConditionResult.no;
+import static io.timecoin.operator.rollout.status.ConditionResult.yes;
+
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.operator.rollout.reconcile.ReconcileContext;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
+import io.timecoin.operator.rollout.text.MessageText;
+
+import java.util.Objects;
+import java.util.Optional;
+
+/** Evaluates {@code RolloutComplete}. */
+final class RolloutCondition {
+    private RolloutCondition() {}
+
+    static ConditionResult evaluate(ReconcileContext context) {
+        return ofUnresolved(context).orElseGet(() -> ofIdle(context));
+    }
+
+    /** Returns the condition while a rollout is in progress, or the desired revision has failed. */
+    static Optional<ConditionResult> ofUnresolved(ReconcileContext context) {
+        return context.unresolvedRollout()
+                .map(rollout ->
+                        no(
+                                ConditionType.ROLLOUT_COMPLETE,
+                                reason(rollout, context.waitReason()),
+                                message(rollout)));
+    }
+
+    private static ConditionResult ofIdle(ReconcileContext context) {
+        ConditionType type = ConditionType.ROLLOUT_COMPLETE;
+        String image = context.input().desired().image();
+        if (context.isRolloutDue() && context.input().hibernation().isPresent()) {
+            return no(
+                    type,
+                    ConditionReason.HIBERNATED,
+                    image + " rolls out after the network resumes");
+        }
+        if (context.windowOpening().isPresent()) {
+            String when =
+                    "%s waits for rollout.window, which opens %s"
+                            .formatted(image, context.windowOpening().get());
+            return no(type, ConditionReason.OUTSIDE_WINDOW, when);
+        }
+        if (context.isRolloutDue()) {
+            String plan =
+                    MessageText.count(context.plan().size(), "wave")
+                            + " pending until rollout.paused is unset";
+            return no(type, ConditionReason.PAUSED, plan);
+        }
+        return yes(type, ConditionReason.AS_EXPECTED, image + " on every masternode");
+    }
+
+    private static ConditionReason reason(RolloutStatus rollout, WaitReason waitReason) {
+        return switch (rollout.step()) {
+            case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK ->
+                    switch (waitReason) {
+                        case IN_PROGRESS -> ConditionReason.IN_PROGRESS;
+                        case OUTSIDE_WINDOW -> ConditionReason.OUTSIDE_WINDOW;
+                        case SOAKING -> ConditionReason.SOAKING;
+                        case AWAITING_PROMOTION -> ConditionReason.AWAITING_PROMOTION;
+                        case MASTERNODES_DOWN -> ConditionReason.MASTERNODES_DOWN;
+                        case QUORUM_LOST -> ConditionReason.QUORUM_LOST;
+                        case NOT_A_MASTERNODE -> ConditionReason.NOT_A_MASTERNODE;
+                    };
+            case PAUSED -> ConditionReason.PAUSED;
+            case COMPLETE -> ConditionReason.AS_EXPECTED;
+            case ROLLED_BACK -> ConditionReason.ROLLED_BACK;
+            case FAILED -> ConditionReason.FAILED;
+        };
+    }
+
+    private static String message(RolloutStatus rollout) {
+        String failure = Objects.requireNonNullElse(rollout.failure(), "");
+        String waitingFor = Objects.requireNonNullElse(rollout.waitingFor(), "");
+        return switch (rollout.step()) {
+            case UPGRADING, FINAL_GATE -> Phases.summary(rollout) + ": " + waitingFor;
+            case ROLLING_BACK, FINAL_GATE_OF_ROLLBACK ->
+                    "%s: %s; %s failed: %s"
+                            .formatted(
+                                    Phases.summary(rollout), waitingFor, rollout.image(), failure);
+            case PAUSED, FAILED ->
+                    "%s failed: %s; change the spec, or set rollout.restartAt to retry"
+                            .formatted(rollout.image(), failure);
+            case ROLLED_BACK, COMPLETE -> rollout.image() + " failed: " + failure;
+        };
+    }
+}
