@@ -14,9 +14,8 @@ import io.timecoin.node.consensus.ConsensusRecord.ReadResult;
 import io.timecoin.node.consensus.ConsensusRecord.ValidBlock;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Sha256;
-import io.timecoin.node.crypto.Signature;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -135,8 +134,8 @@ final class ConsensusRecordCodec {
                 VoteStep.valueOf(in.text()),
                 optional(in, in::hash),
                 in.hash(),
-                publicKey(in),
-                signature(in));
+                in.publicKey(),
+                in.signature());
     }
 
     private static void write(BincodeWriter out, Proposal proposal) {
@@ -162,15 +161,7 @@ final class ConsensusRecordCodec {
                         ? OptionalInt.empty()
                         : OptionalInt.of(validRound),
                 votes(in),
-                publicKey(in),
-                signature(in));
-    }
-
-    private static PublicKey publicKey(BincodeReader in) {
-        return new PublicKey(in.raw(PublicKey.LENGTH));
-    }
-
-    private static Signature signature(BincodeReader in) {
-        return new Signature(in.raw(Signature.LENGTH));
+                in.publicKey(),
+                in.signature());
     }
 }

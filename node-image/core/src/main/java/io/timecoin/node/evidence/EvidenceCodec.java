@@ -6,16 +6,15 @@ import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeReader;
 import io.timecoin.node.chain.BincodeWriter;
-import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.evidence.Evidence.ApprovedSpend;
 import io.timecoin.node.evidence.Evidence.SignedBlock;
 import io.timecoin.node.evidence.Evidence.TwoApprovals;
 import io.timecoin.node.evidence.Evidence.TwoProposals;
 import io.timecoin.node.evidence.Evidence.TwoVotes;
+
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -38,7 +37,7 @@ final class EvidenceCodec {
                 write(out, second);
             }
             case TwoApprovals(_, var output, var first, var second) -> {
-                out.raw(output.txid().bytes()).u32(output.vout());
+                out.outPoint(output);
                 write(out, first);
                 write(out, second);
             }
@@ -49,18 +48,13 @@ final class EvidenceCodec {
     static Evidence read(Bytes image) {
         BincodeReader in = new BincodeReader(image);
         Evidence.Kind kind = name(in, Evidence.Kind.class);
-        PublicKey signer = new PublicKey(in.raw(PublicKey.LENGTH));
+        PublicKey signer = in.publicKey();
         Evidence evidence =
                 switch (kind) {
                     case VOTES -> votes(in, signer);
                     case PROPOSALS ->
                             new TwoProposals(signer, in.u64(), in.u32(), block(in), block(in));
-                    case APPROVALS ->
-                            new TwoApprovals(
-                                    signer,
-                                    new OutPoint(in.hash(), in.u32()),
-                                    spend(in),
-                                    spend(in));
+                    case APPROVALS -> new TwoApprovals(signer, in.outPoint(), spend(in), spend(in));
                 };
         in.end();
         return evidence;
@@ -91,7 +85,7 @@ final class EvidenceCodec {
     private static Vote vote(
             BincodeReader in, long height, int round, VoteStep phase, PublicKey signer) {
         Optional<Hash> block = Optional.of(in.hash()).filter(hash -> !hash.equals(Hash.ZERO));
-        return new Vote(height, round, phase, block, in.hash(), signer, signature(in));
+        return new Vote(height, round, phase, block, in.hash(), signer, in.signature());
     }
 
     private static void write(BincodeWriter out, SignedBlock block) {
@@ -106,7 +100,10 @@ final class EvidenceCodec {
         boolean valid = in.bool();
         int round = in.u32();
         return new SignedBlock(
-                block, content, valid ? OptionalInt.of(round) : OptionalInt.empty(), signature(in));
+                block,
+                content,
+                valid ? OptionalInt.of(round) : OptionalInt.empty(),
+                in.signature());
     }
 
     private static void write(BincodeWriter out, ApprovedSpend spend) {
@@ -116,9 +113,5 @@ final class EvidenceCodec {
     private static ApprovedSpend spend(BincodeReader in) {
         return new ApprovedSpend(
                 Bincode.decodeTransaction(in.bytes()), FinalityCertificate.fromBytes(in.bytes()));
-    }
-
-    private static Signature signature(BincodeReader in) {
-        return new Signature(in.raw(Signature.LENGTH));
     }
 }

@@ -67,21 +67,17 @@ public final class Backup {
                 Database source = StoreFiles.openForReading(backup)) {
             StorageFormats.KNOWN.check(backup, source);
             StoreFiles.checkGenesis(backup, source, identity.genesis().hash());
-            boolean replaces = StoreFiles.exists(directory);
             List<StoreFiles.SigningState> promises =
-                    replaces ? StoreFiles.readSigningState(directory, forgetVotes) : List.of();
+                    StoreFiles.signingStateToKeep(directory, forgetVotes);
             Path unfinished = StoreFiles.prepareStaging(directory);
             source.copyTo(unfinished, Column.CONSENSUS);
             try (Database copy = Database.open(unfinished)) {
                 // Otherwise the locks in the copy's journal would hide this key's locks.
-                JournalWriter.empty(directory, copy);
+                JournalWriter.empty(copy);
                 StoreFiles.assignKey(copy, identity.key(), promises);
             }
             verifyUnfinished(directory, verifier);
-            Optional<Path> aside =
-                    replaces ? Optional.of(StoreFiles.setAside(directory)) : Optional.empty();
-            StoreFiles.promoteStaging(directory);
-            return aside;
+            return StoreFiles.replaceWithStaging(directory);
         }
     }
 
