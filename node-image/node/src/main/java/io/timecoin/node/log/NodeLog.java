@@ -98,11 +98,11 @@ public final class NodeLog {
                             .with("height", differ.height())
                             .with("reason", differ.reason())
                             .log(
-                                    "the UTXO set differs from the certified one: rebuilding it from the blocks, with signing suspended");
+                                    "the outputs here are not those that the masternodes certified: rebuilding it from the blocks, with signing suspended");
             case Halted halted ->
                     LogLine.at(Level.ERROR, CONSENSUS)
                             .with("reason", halted.reason())
-                            .log("halted: this node has stopped signing");
+                            .log("halted: this node signs nothing more");
             case ShutdownDelayed(int lacking) ->
                     LogLine.at(Level.INFO, CONSENSUS)
                             .with("lacking", lacking)
@@ -171,7 +171,7 @@ public final class NodeLog {
         LogLine.at(Level.WARN, CONSENSUS)
                 .with("signer", evidence.signer().toHex())
                 .with("signed", what)
-                .log("a masternode double-signed: its key may be in use in two places");
+                .log("a masternode signed twice: its key may be in use in two places");
     }
 
     private void write(MessageRefused refused) {

@@ -75,7 +75,7 @@ class NodeLogTest {
         assertThat(consensus.lines())
                 .containsExactly(
                         "INFO  consensus round started height=5 round=1 leader=gold-1",
-                        "ERROR consensus halted: this node has stopped signing"
+                        "ERROR consensus halted: this node signs nothing more"
                                 + " reason=\"two certificates for height 5\"");
     }
 
