@@ -3,6 +3,8 @@ package io.timecoin.operator.rollout;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Transition;
+import io.timecoin.operator.rollout.reconcile.WaitReason;
+
 import java.time.Duration;
 import java.time.Instant;
 
@@ -32,7 +34,8 @@ final class PausedRollout {
         Instant since = context.current().pausedAt();
         context.change(next ->
                 next.pausedAt(since == null ? context.now() : since).passes(0).baseline(null));
-        return context.waitFor(what);
+        boolean isPaused = context.input().spec().rollout().paused();
+        return context.waitFor(what, isPaused ? WaitReason.PAUSED : WaitReason.IN_PROGRESS);
     }
 
     /** Resumes the rollout, and extends every deadline by the duration of the pause. */

@@ -4,6 +4,8 @@ package io.timecoin.operator.rollout.reconcile;
 public enum WaitReason {
     /** The normal case: the disruption budget, restarts or gates. */
     IN_PROGRESS,
+    /** {@code rollout.paused} is set. */
+    PAUSED,
     /** The maintenance window is closed. */
     OUTSIDE_WINDOW,
     /** The canaries run for {@code rollout.soak}. */

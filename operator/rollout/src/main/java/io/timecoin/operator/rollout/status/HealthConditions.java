@@ -130,6 +130,7 @@ record HealthConditions(ReconcileContext context, Network network) {
         ConditionType type = ConditionType.DEGRADED;
         Optional<ConditionResult> stopped =
                 RolloutCondition.ofUnresolved(context)
+                        .filter(_ -> context.active().isEmpty())
                         .filter(rollout ->
                                 rollout.reason() == ConditionReason.FAILED
                                         || rollout.reason() == ConditionReason.PAUSED);

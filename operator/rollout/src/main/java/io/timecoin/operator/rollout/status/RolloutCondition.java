@@ -58,6 +58,7 @@ final class RolloutCondition {
             case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK ->
                     switch (waitReason) {
                         case IN_PROGRESS -> ConditionReason.IN_PROGRESS;
+                        case PAUSED -> ConditionReason.PAUSED;
                         case OUTSIDE_WINDOW -> ConditionReason.OUTSIDE_WINDOW;
                         case SOAKING -> ConditionReason.SOAKING;
                         case AWAITING_PROMOTION -> ConditionReason.AWAITING_PROMOTION;

@@ -1,6 +1,7 @@
 package io.timecoin.operator.rollout.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
@@ -9,11 +10,13 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.status.Kstatus;
 import io.timecoin.operator.rollout.status.UnhealthyConditions;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 
 /** What Flux makes of a network: it is current only while it runs its spec. */
 class KstatusTest {
@@ -35,6 +38,23 @@ class KstatusTest {
         assertThat(summariesUntil(scenario, RolloutStep.COMPLETE))
                 .containsExactly("Reconciling InProgress");
         assertThat(summary(scenario.status())).isEmpty();
+    }
+
+    @Test
+    void aRolloutThatIsPausedDuringAWaveIsReconcilingAndNotDegraded() {
+        Scenario scenario = Scenario.running(FOUR).upgrade("time-node:2.0.0", Behaviour.GOOD);
+        scenario.runUntilWave(2);
+
+        scenario.apply(
+                Networks.withRollout(scenario.spec(), rollout -> rollout.put("paused", true)),
+                Behaviour.GOOD);
+        scenario.run(Duration.ofMinutes(1));
+
+        assertThat(summary(scenario.status())).isEqualTo("Reconciling Paused");
+        assertThat(UnhealthyConditions.of(scenario.status()))
+                .extracting(Condition::getType, Condition::getReason)
+                .contains(tuple("RolloutComplete", "Paused"))
+                .noneMatch(one -> one.toList().contains("Degraded"));
     }
 
     @Test
