@@ -44,8 +44,13 @@ public final class Applier {
     private static final Set<Integer> REJECTION_CODES =
             Set.of(HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_FORBIDDEN, 422);
 
-    /** The error text of server-side apply for an unknown field. */
-    private static final String UNKNOWN_FIELD = "field not declared in schema";
+    /** Refusals that the API server reports as internal errors, so that only the message identifies them. */
+    private static final List<String> REFUSAL_TEXTS =
+            List.of(
+                    "field not declared in schema",
+                    "failed to allocate a serviceIP",
+                    "failed to allocate a nodePort",
+                    "failed calling webhook");
 
     /** With this field a patch applies only to the version that was read. */
     private static final String VERSION = "resourceVersion";
@@ -154,8 +159,9 @@ public final class Applier {
     }
 
     /** Converts a rejection, which needs manual action, to an incident. Rethrows other errors for a retry. */
-    private static IncidentException toIncident(HasMetadata desired, KubernetesClientException e) {
-        if (!isRejection(e) && !isUnknownField(e)) {
+    static IncidentException toIncident(HasMetadata desired, KubernetesClientException e) {
+        if (!isRejection(e)
+                && REFUSAL_TEXTS.stream().noneMatch(String.valueOf(e.getMessage())::contains)) {
             throw e;
         }
         return new IncidentException(
@@ -167,11 +173,6 @@ public final class Applier {
                                 e.getStatus() == null
                                         ? e.getMessage()
                                         : e.getStatus().getMessage()));
-    }
-
-    /** The API server reports an unknown field as an internal error, so only the message identifies it. */
-    private static boolean isUnknownField(KubernetesClientException e) {
-        return e.getMessage() != null && e.getMessage().contains(UNKNOWN_FIELD);
     }
 
     /**
