@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+
 import java.io.UncheckedIOException;
 
 /** Converts a TimeNetwork to and from JSON or YAML without a Kubernetes client. Use the checker for user input. */
@@ -43,6 +44,11 @@ public final class TimeNetworkCodec {
     /** Converts a network to a JSON tree. */
     public static JsonNode toTree(TimeNetwork network) {
         return JSON.valueToTree(network);
+    }
+
+    /** Returns a constant of the spec as a manifest spells it, such as {@code IfNotPresent}. */
+    public static String text(Enum<?> constant) {
+        return JSON.convertValue(constant, String.class);
     }
 
     /**

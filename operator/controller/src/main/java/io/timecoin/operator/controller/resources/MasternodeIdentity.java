@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.operator.platform.kubernetes.Labels;
+
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -27,15 +28,12 @@ public record MasternodeIdentity(String name, String pool, Tier tier, PublicKey 
 
     /** Reads the masternode from an object's labels; empty for a network-wide object. */
     static Optional<MasternodeIdentity> of(HasMetadata object, PublicKey key) {
-        return Labels.find(object, Labels.MASTERNODE)
-                .flatMap(name ->
-                        Labels.find(object, Labels.POOL)
-                                .flatMap(pool ->
-                                        Labels.find(object, Labels.TIER)
-                                                .flatMap(Labels::tier)
-                                                .map(tier ->
-                                                        new MasternodeIdentity(
-                                                                name, pool, tier, key))));
+        Optional<String> name = Labels.find(object, Labels.MASTERNODE);
+        Optional<String> pool = Labels.find(object, Labels.POOL);
+        Optional<Tier> tier = Labels.find(object, Labels.TIER).flatMap(Labels::tier);
+        return name.isPresent() && pool.isPresent() && tier.isPresent()
+                ? Optional.of(new MasternodeIdentity(name.get(), pool.get(), tier.get(), key))
+                : Optional.empty();
     }
 
     /** Returns the labels that identify the masternode. Not for volume claims, whose labels never change. */

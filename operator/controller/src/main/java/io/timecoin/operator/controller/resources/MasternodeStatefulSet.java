@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.platform.kubernetes.Labels;
@@ -100,10 +101,7 @@ public final class MasternodeStatefulSet {
 
     /** The value of {@code whenDeleted} in the retention policy. */
     public static String whenDeleted(ReclaimPolicy reclaim) {
-        return switch (reclaim) {
-            case DELETE -> "Delete";
-            case RETAIN -> "Retain";
-        };
+        return TimeNetworkCodec.text(reclaim);
     }
 
     private static PodTemplateSpec template(

@@ -12,9 +12,10 @@ import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.spec.ImagePullPolicy;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.operator.platform.kubernetes.Names;
+
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class NodeContainer {
         return new ContainerBuilder()
                 .withName(Names.CONTAINER)
                 .withImage(network.getSpec().image())
-                .withImagePullPolicy(text(network.getSpec().imagePullPolicy()))
+                .withImagePullPolicy(TimeNetworkCodec.text(network.getSpec().imagePullPolicy()))
                 .withEnv(NodeEnvironment.of(network, pool))
                 .withEnvFrom(pool.envFrom())
                 .addNewPort()
@@ -133,7 +134,7 @@ public final class NodeContainer {
     }
 
     /** A subPath mount is never updated, so it is used only for the immutable settings file. */
-    private static VolumeMount mount(String volume, String path) {
+    static VolumeMount mount(String volume, String path) {
         boolean file = path.endsWith(".yaml");
         return new VolumeMountBuilder()
                 .withName(volume)
@@ -141,13 +142,5 @@ public final class NodeContainer {
                 .withSubPath(file ? ConfigMaps.SETTINGS_FILE : null)
                 .withReadOnly(path.startsWith("/etc/") ? true : null)
                 .build();
-    }
-
-    private static String text(ImagePullPolicy policy) {
-        return switch (policy) {
-            case ALWAYS -> "Always";
-            case IF_NOT_PRESENT -> "IfNotPresent";
-            case NEVER -> "Never";
-        };
     }
 }

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TlsSpec;
 import io.timecoin.node.settings.Setting;
@@ -14,7 +13,6 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Builds the volumes for the RPC Secrets. They are mounted at the node's default paths, so no setting names them:
@@ -44,10 +42,10 @@ public final class RpcVolumes {
 
     static List<VolumeMount> mounts(TimeNetwork network) {
         List<VolumeMount> mounts = new ArrayList<>();
-        mounts.add(mount(CLIENT_TOKENS, Path.of(Setting.RPC_CLIENT_TOKEN_DIR.standard())));
+        mounts.add(NodeContainer.mount(CLIENT_TOKENS, Setting.RPC_CLIENT_TOKEN_DIR.standard()));
         if (network.getSpec().rpc().tls() != null) {
             Path certificate = Path.of(Setting.RPC_TLS_CERT_FILE.standard());
-            mounts.add(mount(TLS, Objects.requireNonNull(certificate.getParent())));
+            mounts.add(NodeContainer.mount(TLS, String.valueOf(certificate.getParent())));
         }
         return mounts;
     }
@@ -71,14 +69,6 @@ public final class RpcVolumes {
                 .withSecretName(secret)
                 .withDefaultMode(PodTemplate.KEY_MODE)
                 .endSecret()
-                .build();
-    }
-
-    private static VolumeMount mount(String volume, Path folder) {
-        return new VolumeMountBuilder()
-                .withName(volume)
-                .withMountPath(folder.toString())
-                .withReadOnly(true)
                 .build();
     }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.ServiceSpec;
 import io.timecoin.crds.v1alpha1.spec.ServiceType;
 import io.timecoin.crds.v1alpha1.spec.Tier;
@@ -121,7 +122,7 @@ public final class Services {
                 .withAnnotations(wanted.annotations())
                 .endMetadata()
                 .withNewSpec()
-                .withType(type(wanted.type()))
+                .withType(TimeNetworkCodec.text(wanted.type()))
                 .withSelector(Labels.selectingPods(network.getMetadata().getName()))
                 .withPorts(port)
                 .withLoadBalancerSourceRanges(wanted.loadBalancerSourceRanges())
@@ -129,14 +130,6 @@ public final class Services {
                         wanted.loadBalancerSourceRanges().isEmpty() ? null : PRESERVE_SOURCE_IP)
                 .endSpec()
                 .build();
-    }
-
-    private static String type(ServiceType type) {
-        return switch (type) {
-            case CLUSTER_IP -> "ClusterIP";
-            case NODE_PORT -> "NodePort";
-            case LOAD_BALANCER -> "LoadBalancer";
-        };
     }
 
     private static ServicePort port(String name, int port) {

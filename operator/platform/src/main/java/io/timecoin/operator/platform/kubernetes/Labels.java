@@ -1,7 +1,9 @@
 package io.timecoin.operator.platform.kubernetes;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -86,13 +88,7 @@ public final class Labels {
 
     /** Returns a tier as the spec spells it. */
     public static String text(Tier tier) {
-        return switch (tier) {
-            case NONE -> "None";
-            case FREE -> "Free";
-            case BRONZE -> "Bronze";
-            case SILVER -> "Silver";
-            case GOLD -> "Gold";
-        };
+        return TimeNetworkCodec.text(tier);
     }
 
     /** Parses the result of {@link #text}. */
