@@ -1,15 +1,17 @@
 package io.timecoin.release;
 
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.AutoComplete;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Generates shell completion scripts for a program's commands and options.
@@ -45,14 +47,9 @@ record ShellCompletion(String name, SortedMap<String, List<Word>> words) {
         List<Word> words = new ArrayList<>();
         spec.subcommands()
                 .forEach((name, command) -> {
-                    if (!command.getCommandSpec().usageMessage().hidden()) {
-                        words.add(
-                                new Word(
-                                        name,
-                                        text(
-                                                command.getCommandSpec()
-                                                        .usageMessage()
-                                                        .description())));
+                    UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+                    if (!usage.hidden()) {
+                        words.add(new Word(name, text(usage.description())));
                     }
                 });
         for (OptionSpec option : spec.options()) {
@@ -95,7 +92,7 @@ record ShellCompletion(String name, SortedMap<String, List<Word>> words) {
         _describe -V '%s' words_here
         _files
         """
-                .formatted(name, commands("|", "'%s'"), cases, name);
+                .formatted(name, commands("|"), cases, name);
     }
 
     /** Returns the script for {@code vendor_completions.d}. */
@@ -125,13 +122,13 @@ record ShellCompletion(String name, SortedMap<String, List<Word>> words) {
         end
         %s\
         """
-                .formatted(name.replace('-', '_'), commands(" ", "'%s'"), rules);
+                .formatted(name.replace('-', '_'), commands(" "), rules);
     }
 
-    private String commands(String between, String form) {
+    private String commands(String between) {
         return words.keySet().stream()
                 .filter(command -> !command.isEmpty())
-                .map(form::formatted)
+                .map("'%s'"::formatted)
                 .collect(Collectors.joining(between));
     }
 

@@ -19,6 +19,7 @@ final class OperatorImage {
     /** Health and metrics. */
     private static final List<Integer> PORTS = List.of(8080);
 
+    private static final Path LIBRARIES = ContainerImage.FOLDER.resolve(OperatorProgram.LIB);
     private static final Path NATIVES = ContainerImage.FOLDER.resolve("native");
 
     private OperatorImage() {}
@@ -58,11 +59,7 @@ final class OperatorImage {
             throws IOException {
         List<FileEntriesLayer> layers = new ArrayList<>();
         layers.add(Layers.files("native libraries", List.of(program.cryptoLibrary()), NATIVES));
-        layers.add(
-                Layers.files(
-                        "dependencies",
-                        program.libraries(),
-                        OperatorProgram.librariesIn(ContainerImage.FOLDER)));
+        layers.add(Layers.files("dependencies", program.libraries(), LIBRARIES));
         layers.add(Layers.files("operator", List.of(program.runner()), ContainerImage.FOLDER));
         if (cache.isPresent()) {
             layers.add(Layers.files("cache", List.of(cache.get()), ContainerImage.FOLDER));

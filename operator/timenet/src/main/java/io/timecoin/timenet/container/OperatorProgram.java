@@ -3,8 +3,9 @@ package io.timecoin.timenet.container;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.Architecture;
-import io.timecoin.timenet.image.JvmOptions;
+import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.List;
  */
 record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<String> jvmFlags) {
     private static final String RUNNER = "time-operator-runner.jar";
-    private static final String LIB = "lib";
+    static final String LIB = "lib";
 
     OperatorProgram {
         libraries = List.copyOf(libraries);
@@ -45,7 +46,7 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
                         .map(target.resolve(LIB)::resolve)
                         .toList(),
                 architecture.natives(root),
-                JvmOptions.read(module.resolve("src/main/image/jvm.options")));
+                Distribution.jvmOptions(module.resolve("src/main/image/jvm.options")));
     }
 
     /** Returns the executable jar. */
@@ -56,11 +57,6 @@ record OperatorProgram(Path folder, List<Path> libraries, Path natives, List<Str
     /** The only native library that it loads. */
     Path cryptoLibrary() {
         return natives.resolve(NativeCode.CRYPTO_LIBRARY);
-    }
-
-    /** Returns the library folder for a runner jar in the given folder. */
-    static Path librariesIn(Path folder) {
-        return folder.resolve(LIB);
     }
 
     /** Returns all jars that an AOT cache depends on. */

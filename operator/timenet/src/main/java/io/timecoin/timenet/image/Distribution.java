@@ -2,6 +2,7 @@ package io.timecoin.timenet.image;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.StateFiles;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -77,7 +78,21 @@ public record Distribution(
                     "there is no built node in " + target + "; run mvn package in " + root);
         }
         List<Path> natives = files(target.resolve("native"), _ -> true).toList();
-        return new Distribution(jars, natives, JvmOptions.read(flags), commit(root));
+        return new Distribution(jars, natives, jvmOptions(flags), commit(root));
+    }
+
+    /**
+     * Reads a JVM options file: one flag per line, with {@code #} starting a comment line.
+     *
+     * @throws CommandException if the file does not exist
+     */
+    public static List<String> jvmOptions(Path file) {
+        return StateFiles.readText(file)
+                .orElseThrow(() -> CommandException.failed("there is no " + file))
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
     }
 
     private static Stream<Path> files(Path folder, Predicate<String> wanted) {

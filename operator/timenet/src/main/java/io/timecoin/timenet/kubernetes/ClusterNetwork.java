@@ -41,11 +41,8 @@ record ClusterNetwork(
     private static final Duration OUTPUT_CHECK_INTERVAL = Duration.ofMillis(200);
 
     private NetworkReading read() {
-        return Optional.ofNullable(
-                        client.resources(StoredNetwork.class)
-                                .inNamespace(namespace)
-                                .withName(name)
-                                .get())
+        return objects()
+                .stored()
                 .map(StoredNetwork::read)
                 .orElseThrow(() ->
                         CommandException.notFound(

@@ -92,7 +92,7 @@ public final class KubernetesPlatform implements Platform {
                 .stream()
                 .map(network -> network.getMetadata().getName())
                 .sorted()
-                .map(this::named)
+                .<NetworkClient>map(this::named)
                 .toList();
     }
 
@@ -109,7 +109,7 @@ public final class KubernetesPlatform implements Platform {
         return new ClusterOperator(client());
     }
 
-    private NetworkClient named(String name) {
+    private ClusterNetwork named(String name) {
         return new ClusterNetwork(context, cluster, client(), namespace(), name);
     }
 
@@ -174,12 +174,8 @@ public final class KubernetesPlatform implements Platform {
         if (!OperatorInstaller.isCrdInstalled(client())) {
             return Optional.empty();
         }
-        StoredNetwork stored =
-                client().resources(StoredNetwork.class)
-                        .inNamespace(namespace())
-                        .withName(name)
-                        .get();
-        return Optional.ofNullable(stored).map(_ -> named(name).desired());
+        ClusterNetwork network = named(name);
+        return network.objects().stored().map(_ -> network.desired());
     }
 
     /** Validates on the client too, so that nothing is built or loaded for a change that would be rejected. */

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,11 @@ record NetworkObjects(KubernetesClient client, String namespace, String name) {
     <T, L, R extends Resource<T>> FilterWatchListDeletable<T, L, R> select(
             MixedOperation<T, L, R> kind) {
         return kind.inNamespace(namespace).withLabel(Labels.NETWORK, name);
+    }
+
+    Optional<StoredNetwork> stored() {
+        return Optional.ofNullable(
+                client.resources(StoredNetwork.class).inNamespace(namespace).withName(name).get());
     }
 
     List<Pod> pods() {
