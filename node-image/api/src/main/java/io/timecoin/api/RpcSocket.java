@@ -3,11 +3,15 @@ package io.timecoin.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+
+import org.jspecify.annotations.Nullable;
+
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +24,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON-RPC client for one node over a WebSocket, with concurrent calls and subscription notifications. Thread-safe.
@@ -72,7 +75,7 @@ public final class RpcSocket implements AutoCloseable {
         return call.read(call(call.method(), call.parameters().toArray()));
     }
 
-    /** Calls a method by name and waits up to 15 seconds for its JSON result. */
+    /** Calls a method by name and waits up to 15 seconds for its JSON result. A null parameter counts as omitted. */
     public JsonNode call(String method, Object... parameters)
             throws RpcException, InterruptedException {
         try {
@@ -95,7 +98,7 @@ public final class RpcSocket implements AutoCloseable {
     public CompletableFuture<JsonNode> send(String method, Object... parameters) {
         long id = ids.incrementAndGet();
         CompletableFuture<JsonNode> answer = listener.expect(id);
-        write(RpcJson.request(id, method, List.of(parameters)));
+        write(RpcJson.request(id, method, Arrays.asList(parameters)));
         return answer;
     }
 
