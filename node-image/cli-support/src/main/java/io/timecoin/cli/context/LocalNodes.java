@@ -4,6 +4,7 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
+
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +13,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the RPC URLs and cookies of the nodes that {@code timenet} runs on this machine. */
-public record LocalNodes(CliContext context) {
+/**
+ * Finds the RPC URLs and cookies of the nodes that {@code timenet} runs on this machine.
+ *
+ * @param containerCookie the cookie file of a node that runs in the same container as this program
+ */
+public record LocalNodes(CliContext context, Path containerCookie) {
     private static final URI DEFAULT_URI = URI.create("http://127.0.0.1:24101");
 
-    /** The cookie file of a node that runs in a container. */
-    private static final Path CONTAINER_COOKIE = Path.of("/var/lib/time/rpc.cookie");
+    public LocalNodes(CliContext context) {
+        this(context, Path.of("/var/lib/time/rpc.cookie"));
+    }
 
     /** The one field of a node's assignment that its port depends on. */
     private record PortSlot(int slot) {}
@@ -89,14 +95,20 @@ public record LocalNodes(CliContext context) {
         return new NodeAccess(uri, cookie(uri).flatMap(StateFiles::readText).map(String::strip));
     }
 
-    /** Returns the cookie file of the local node at this URL, or else the container's cookie file, if readable. */
+    /**
+     * Returns the cookie file of the local node at this URL, or else the container's cookie file, if readable. Only a
+     * loopback URL has one: any other host could use the cookie against the local node.
+     */
     public Optional<Path> cookie(URI uri) {
+        if (!isLoopback(uri)) {
+            return Optional.empty();
+        }
         return networks().stream()
                 .flatMap(network -> nodes(folderOf(network)))
-                .filter(node -> isLoopback(uri) && node.port() == uri.getPort())
+                .filter(node -> node.port() == uri.getPort())
                 .map(node -> node.folder().resolve(StateLayout.COOKIE))
                 .findFirst()
-                .or(() -> Optional.of(CONTAINER_COOKIE).filter(Files::isReadable));
+                .or(() -> Optional.of(containerCookie).filter(Files::isReadable));
     }
 
     private static boolean isLoopback(URI uri) {
