@@ -1,8 +1,10 @@
 package io.timecoin.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
+
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A blocking JSON-RPC client for one node, over HTTP. Thread-safe. */
 public final class RpcClient implements AutoCloseable {
@@ -50,10 +53,20 @@ public final class RpcClient implements AutoCloseable {
 
     /** Like {@link #call(Call)}, but returns empty for {@link RpcException#NOT_FOUND}. */
     public <T> Optional<T> find(Call<T> call) throws RpcException, InterruptedException {
+        return callOrEmpty(call, failure -> failure.reason().equals(RpcException.NOT_FOUND));
+    }
+
+    /** Like {@link #call(Call)}, but returns empty if the call {@linkplain WalletCalls#isUnsupported is unsupported}. */
+    public <T> Optional<T> callIfSupported(Call<T> call) throws RpcException, InterruptedException {
+        return callOrEmpty(call, WalletCalls::isUnsupported);
+    }
+
+    private <T> Optional<T> callOrEmpty(Call<T> call, Predicate<RpcException> expected)
+            throws RpcException, InterruptedException {
         try {
             return Optional.of(call(call));
         } catch (RpcException e) {
-            if (e.reason().equals(RpcException.NOT_FOUND)) {
+            if (expected.test(e)) {
                 return Optional.empty();
             }
             throw e;

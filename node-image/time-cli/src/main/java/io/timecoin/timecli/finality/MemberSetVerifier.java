@@ -15,6 +15,7 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.MembershipChange;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,15 +38,11 @@ public final class MemberSetVerifier {
     /** For a caller that trusts the node with the genesis, and so with the recoveries of its chain. */
     public static MemberSetVerifier trusting(Genesis genesis, RpcClient node)
             throws RpcException, InterruptedException {
-        try {
-            return new MemberSetVerifier(
-                    genesis, node, node.call(RecoveryCalls.state()).completed());
-        } catch (RpcException e) {
-            if (e.isUnknownMethod()) {
-                return new MemberSetVerifier(genesis, node, List.of());
-            }
-            throw e;
-        }
+        List<RecoveryId> recoveries =
+                node.callIfSupported(RecoveryCalls.state())
+                        .map(RecoveryCalls.State::completed)
+                        .orElse(List.of());
+        return new MemberSetVerifier(genesis, node, recoveries);
     }
 
     /**

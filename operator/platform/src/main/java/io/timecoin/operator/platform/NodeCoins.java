@@ -4,11 +4,11 @@ import io.timecoin.api.Calls;
 import io.timecoin.api.Results.Unspent;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletQueries;
 import io.timecoin.node.chain.Address;
-import io.timecoin.node.chain.OutPoint;
 import io.timecoin.wallet.Coin;
+
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,37 +16,29 @@ import java.util.Optional;
 public record NodeCoins(RpcClient node) {
     private static final int INVALID_PARAMETER = -32_602;
 
-    /** Returns all coins of these addresses that no final or pending transaction spends. */
-    public List<Coin> of(Collection<Address> owners) throws RpcException, InterruptedException {
-        return of(owners, 0);
-    }
-
-    /** As {@link #of(Collection)}, without those of final transactions that are in no block yet. */
-    public List<Coin> inBlocks(Collection<Address> owners)
+    /**
+     * Returns all coins of an address that no final or pending transaction spends.
+     *
+     * @param minConfirmations 0 includes the outputs of final transactions that are in no block yet
+     */
+    public List<Coin> of(Address owner, int minConfirmations)
             throws RpcException, InterruptedException {
-        return of(owners, 1);
-    }
-
-    private List<Coin> of(Collection<Address> owners, int confirmations)
-            throws RpcException, InterruptedException {
-        List<Unspent> page = node.call(Calls.unspent(owners, confirmations, Optional.empty()));
-        List<Unspent> all = new ArrayList<>(page);
-        while (page.size() == Calls.UNSPENT_PAGE) {
-            page = pageAfter(page.getLast().outpoint(), confirmations, owners);
-            all.addAll(page);
-        }
+        List<Unspent> all = new ArrayList<>();
+        WalletQueries.readPages(
+                Calls.UNSPENT_PAGE, last -> page(owner, minConfirmations, last), all::add);
         return all.stream()
                 .filter(Unspent::spendable)
                 .map(output -> new Coin(output.outpoint(), output.units(), output.owner()))
                 .toList();
     }
 
-    private List<Unspent> pageAfter(OutPoint last, int confirmations, Collection<Address> owners)
+    private List<Unspent> page(Address owner, int confirmations, Optional<Unspent> last)
             throws RpcException, InterruptedException {
         try {
-            return node.call(Calls.unspent(owners, confirmations, Optional.of(last)));
+            return node.call(
+                    Calls.unspent(List.of(owner), confirmations, last.map(Unspent::outpoint)));
         } catch (RpcException e) {
-            if (e.code() == INVALID_PARAMETER) {
+            if (last.isPresent() && e.code() == INVALID_PARAMETER) {
                 // A node of version 1.0 shows one page only.
                 return List.of();
             }

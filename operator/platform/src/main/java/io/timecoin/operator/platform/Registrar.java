@@ -1,12 +1,17 @@
 package io.timecoin.operator.platform;
 
+import io.timecoin.api.Calls;
+import io.timecoin.api.Results.KnownTransaction;
+import io.timecoin.api.Results.OutputState;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.api.WalletQueries;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.chain.TxOutput;
+import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
@@ -16,6 +21,7 @@ import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Registration;
 import io.timecoin.wallet.Spending;
 import io.timecoin.wallet.WalletException;
+
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +50,6 @@ public final class Registrar {
 
     private final Genesis genesis;
     private final RpcClient node;
-    private final NodeTransactions transactions;
     private final OwnedKey funding;
     private final Address owner;
     private final RegistrationStore sent;
@@ -63,7 +68,6 @@ public final class Registrar {
             InstantSource clock) {
         this.genesis = genesis;
         this.node = node;
-        this.transactions = new NodeTransactions(node);
         this.funding = funding;
         this.owner = funding.address(genesis.type());
         this.sent = sent;
@@ -130,16 +134,32 @@ public final class Registrar {
         if (last.isEmpty()) {
             return false;
         }
-        Optional<Long> confirmations = transactions.confirmations(last.get().txid());
+        Optional<Long> confirmations =
+                node.find(Calls.transaction(last.get().txid()))
+                        .map(KnownTransaction::confirmations);
         if (confirmations.isPresent()) {
             long blocks = confirmations.get();
             return blocks == 0 || (isJoin(last.get()) == joins && blocks < MAX_PENDING_BLOCKS);
         }
-        if (transactions.isConflicted(last.get())) {
+        if (isConflicted(last.get())) {
             return false;
         }
-        transactions.send(last.get());
+        node.call(Calls.send(last.get()));
         return true;
+    }
+
+    /** Whether a conflicting spend keeps a transaction from ever confirming. Its inputs must have been in blocks. */
+    private boolean isConflicted(Transaction transaction)
+            throws RpcException, InterruptedException {
+        for (OutPoint input : transaction.spends()) {
+            Optional<OutputState> state = node.find(Calls.outputState(input));
+            Optional<Hash> spender = state.flatMap(OutputState::finalSpender);
+            if (state.isEmpty()
+                    || (spender.isPresent() && !spender.get().equals(transaction.txid()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void join(KeyedMasternode masternode, MasternodeKey key)
@@ -174,7 +194,7 @@ public final class Registrar {
             throws RpcException, WalletException, InterruptedException {
         Transaction transaction = sign(coins, locked, record);
         sent.persist(masternode, transaction);
-        transactions.send(transaction);
+        node.call(Calls.send(transaction));
     }
 
     private Transaction sign(
@@ -183,7 +203,11 @@ public final class Registrar {
         try {
             Registration.Funding paid =
                     Registration.fund(
-                            coins, Optional.empty(), locked, _ -> owner, transactions.rules());
+                            coins,
+                            Optional.empty(),
+                            locked,
+                            _ -> owner,
+                            WalletQueries.ruleSet(node));
             List<TxOutput> outputs = paid.outputs(List.of(record.apply(paid.firstInput())));
             return Spending.sign(
                             genesis.hash(),
@@ -206,17 +230,18 @@ public final class Registrar {
                         .flatMap(transaction -> transaction.spends().stream())
                         .collect(Collectors.toUnmodifiableSet());
         return new NodeCoins(node)
-                .inBlocks(List.of(owner)).stream()
-                        .filter(coin -> !promised.contains(coin.outpoint()))
-                        .toList();
+                .of(owner, 1).stream().filter(coin -> !promised.contains(coin.outpoint())).toList();
     }
 
     /** Returns the collateral that the masternode's last transaction locked, if it is still unspent. */
     private Optional<Coin> collateral(String masternode) throws RpcException, InterruptedException {
         Optional<Coin> locked = last(masternode).flatMap(this::locked);
-        return locked.isPresent() && transactions.isUnspent(locked.get().outpoint())
-                ? locked
-                : Optional.empty();
+        if (locked.isEmpty()) {
+            return locked;
+        }
+        return node.find(Calls.outputState(locked.get().outpoint()))
+                .filter(OutputState::unspent)
+                .flatMap(_ -> locked);
     }
 
     private Optional<Coin> locked(Transaction transaction) {

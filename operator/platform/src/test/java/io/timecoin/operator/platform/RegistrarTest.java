@@ -2,6 +2,7 @@ package io.timecoin.operator.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
@@ -19,6 +20,11 @@ import io.timecoin.wallet.Payment;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Registration;
 import io.timecoin.wallet.Spending;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,9 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 class RegistrarTest {
     private static final Instant NOW = Instant.parse("2026-11-01T00:00:00Z");
@@ -190,7 +193,7 @@ class RegistrarTest {
     }
 
     private void spendEverything() throws Exception {
-        Payment all = CoinSelection.payAll(new NodeCoins(client).of(List.of(owner)));
+        Payment all = CoinSelection.payAll(new NodeCoins(client).of(owner, 0));
         send(Spending.sign(genesis.hash(), all, owner, owner, _ -> funding.signer(), NOW));
     }
 
@@ -199,7 +202,7 @@ class RegistrarTest {
         send(
                 Registration.sign(
                         genesis.hash(),
-                        new NodeCoins(client).of(List.of(owner)),
+                        new NodeCoins(client).of(owner, 0),
                         0,
                         first -> MembershipRecord.leave(genesis.hash(), first, key),
                         owner,
@@ -210,7 +213,7 @@ class RegistrarTest {
 
     /** As somebody else does, with a block at once. */
     private void send(PendingSpend spend) throws Exception {
-        new NodeTransactions(client).send(spend.transaction());
+        client.call(Calls.send(spend.transaction()));
         chain.advance();
     }
 

@@ -1,11 +1,9 @@
 package io.timecoin.timenet.command;
 
-import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.FinalityWatch;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
@@ -16,13 +14,15 @@ import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet faucet}, which sends coins from a test network's funding key. */
 @Command(
@@ -51,29 +51,19 @@ final class Faucet implements Callable<Integer> {
         long units = InputParser.amount(amount);
         try (Platform opened = platform.open(context);
                 Funds funds = opened.network(network.name()).funds();
-                Funds.Hold _ = funds.lock()) {
-            return pay(funds, units);
+                Funds.Hold _ = funds.lock();
+                RpcClient client = funds.client()) {
+            GenesisFunds treasury = GenesisFunds.of(funds.key(), client);
+            PendingSpend spend = prepare(treasury, receiver(treasury), units);
+            return reportOutcome(treasury.send(spend, FINALITY_TIMEOUT, () -> printId(spend)));
         }
     }
 
-    private int pay(Funds funds, long units) throws RpcException, InterruptedException {
-        NodeAccess node = funds.access().getFirst().get();
-        try (RpcClient client = new RpcClient(node)) {
-            GenesisFunds treasury = GenesisFunds.of(funds.key(), client);
-            Address to = receiver(treasury);
-            PendingSpend spend = prepare(treasury, to, units);
-            try (FinalityWatch watch = FinalityWatch.of(node, spend.txid())) {
-                treasury.send(spend);
-                context.terminal().print(spend.txid().toHex());
-                if (context.terminal().outFailed()) {
-                    context.terminal()
-                            .printErr(
-                                    "the payment was sent as "
-                                            + spend.txid()
-                                            + "; do not pay again");
-                }
-                return reportOutcome(watch.await(FINALITY_TIMEOUT));
-            }
+    private void printId(PendingSpend spend) {
+        context.terminal().print(spend.txid().toHex());
+        if (context.terminal().outFailed()) {
+            context.terminal()
+                    .printErr("the payment was sent as " + spend.txid() + "; do not pay again");
         }
     }
 
@@ -86,13 +76,20 @@ final class Faucet implements Callable<Integer> {
         }
     }
 
-    private int reportOutcome(Optional<FinalityWatch.Outcome> outcome) {
+    private int reportOutcome(Optional<GenesisFunds.Finality> outcome) {
         if (outcome.isEmpty()) {
             context.terminal()
                     .printErr("sent, but not final after " + FINALITY_TIMEOUT.toSeconds() + " s");
             return ExitCode.TIMED_OUT.number();
         }
-        context.terminal().printErr(outcome.get().describe());
+        GenesisFunds.Finality finality = outcome.get();
+        context.terminal()
+                .printErr(
+                        "final in %s ms, certificate %s/%s"
+                                .formatted(
+                                        finality.millis(),
+                                        finality.approvals(),
+                                        finality.masternodes()));
         return ExitCode.OK.number();
     }
 

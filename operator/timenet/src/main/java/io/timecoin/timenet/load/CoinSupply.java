@@ -2,7 +2,6 @@ package io.timecoin.timenet.load;
 
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
-import io.timecoin.cli.FinalityWatch;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
@@ -11,6 +10,7 @@ import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
+
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,14 +55,11 @@ public record CoinSupply(GenesisFunds treasury, long value) {
         NetworkType network = treasury.genesis().type();
         List<Address> receivers = owners.stream().map(owner -> owner.address(network)).toList();
         PendingSpend spend = treasury.prepare(receivers, value);
-        try (FinalityWatch watch = FinalityWatch.of(treasury.node().node(), spend.txid())) {
-            treasury.send(spend);
-            if (watch.await(FINALITY_TIMEOUT).isEmpty()) {
-                throw CommandException.failed(
-                        "coins for the load were not final after "
-                                + FINALITY_TIMEOUT.toSeconds()
-                                + " s");
-            }
+        if (treasury.send(spend, FINALITY_TIMEOUT).isEmpty()) {
+            throw CommandException.failed(
+                    "coins for the load were not final after "
+                            + FINALITY_TIMEOUT.toSeconds()
+                            + " s");
         }
         List<LoadCoin> coins = new ArrayList<>();
         for (int i = 0; i < owners.size(); i++) {

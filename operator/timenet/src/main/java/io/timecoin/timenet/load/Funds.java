@@ -1,8 +1,10 @@
 package io.timecoin.timenet.load;
 
 import io.timecoin.api.NodeAccess;
+import io.timecoin.api.RpcClient;
 import io.timecoin.cli.CommandException;
 import io.timecoin.wallet.OwnedKey;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,6 +16,11 @@ public interface Funds extends AutoCloseable {
 
     /** Returns one supplier per node, at least one. Callers invoke it again to reconnect. */
     List<Supplier<NodeAccess>> access();
+
+    /** Creates a client for the first node; the caller closes it. */
+    default RpcClient client() {
+        return new RpcClient(access().getFirst().get());
+    }
 
     /**
      * Returns the funded key.

@@ -5,7 +5,6 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-import io.timecoin.cli.FinalityWatch;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Hash;
@@ -13,6 +12,7 @@ import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
+
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -65,20 +65,16 @@ final class Payer {
             throw CommandException.badInput(to + " is an address of another network type");
         }
         URI rpc = testnet.rpc().orElseThrow(() -> CommandException.failed("no masternode runs"));
-        NodeAccess node = new NodeAccess(rpc, Optional.of(token));
-        try (RpcClient client = new RpcClient(node)) {
+        try (RpcClient client = new RpcClient(new NodeAccess(rpc, Optional.of(token)))) {
             GenesisFunds funds = GenesisFunds.of(key, client);
             PendingSpend spend = funds.prepare(List.of(to), units);
-            try (FinalityWatch watch = FinalityWatch.of(node, spend.txid())) {
-                funds.send(spend);
-                if (watch.await(FINALITY_TIMEOUT).isEmpty()) {
-                    throw new CommandException(
-                            ExitCode.TIMED_OUT,
-                            "%s was sent, but is not final after %d s; it stays in the mempool until a quorum runs"
-                                    .formatted(spend.txid().toHex(), FINALITY_TIMEOUT.toSeconds()));
-                }
-                return spend.txid();
+            if (funds.send(spend, FINALITY_TIMEOUT).isEmpty()) {
+                throw new CommandException(
+                        ExitCode.TIMED_OUT,
+                        "%s was sent, but is not final after %d s; it stays in the mempool until a quorum runs"
+                                .formatted(spend.txid().toHex(), FINALITY_TIMEOUT.toSeconds()));
             }
+            return spend.txid();
         }
     }
 }

@@ -2,11 +2,12 @@ package io.timecoin.timecli.wallet.history;
 
 import io.timecoin.api.Amounts;
 import io.timecoin.api.Calls;
-import io.timecoin.api.Results;
+import io.timecoin.api.Results.HistoryEntry;
 import io.timecoin.api.Results.KnownTransaction;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.api.WalletCalls;
+import io.timecoin.api.WalletQueries;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
@@ -21,6 +22,7 @@ import io.timecoin.timecli.wallet.session.TimeRange;
 import io.timecoin.timecli.wallet.session.TransferReader;
 import io.timecoin.wallet.Holdings;
 import io.timecoin.wallet.PendingSpend;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -133,13 +135,13 @@ final class HistoryReader {
             throws RpcException, InterruptedException {
         Map<Hash, Long> heights = new LinkedHashMap<>();
         for (Address address : own) {
-            Optional<Hash> before = Optional.empty();
-            List<Results.HistoryEntry> page;
-            do {
-                page = node.call(Calls.history(address, HISTORY_PAGE, before));
-                page.forEach(entry -> heights.put(entry.txid(), entry.height()));
-                before = page.isEmpty() ? before : Optional.of(page.getLast().txid());
-            } while (page.size() == HISTORY_PAGE);
+            WalletQueries.<HistoryEntry>readPages(
+                    HISTORY_PAGE,
+                    last ->
+                            node.call(
+                                    Calls.history(
+                                            address, HISTORY_PAGE, last.map(HistoryEntry::txid))),
+                    entry -> heights.put(entry.txid(), entry.height()));
         }
         List<HistoryRow> movements = new ArrayList<>();
         for (Hash txid :

@@ -6,6 +6,7 @@ import io.timecoin.api.Results;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.api.WalletCalls;
+import io.timecoin.api.WalletQueries;
 import io.timecoin.node.certificate.commit.Refusal;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.OutPoint;
@@ -17,6 +18,7 @@ import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.WalletNode;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -53,37 +55,32 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     @Override
     public List<Output> outputs(Collection<Address> owners)
             throws NodeException, InterruptedException {
-        List<Output> outputs = new ArrayList<>();
-        for (List<Address> batch : batches(owners)) {
-            List<Output> page = List.of();
-            do {
-                if (!outputs.isEmpty()) {
-                    progress.accept("listing coins: " + outputs.size() + " so far");
-                }
-                Optional<OutPoint> after =
-                        page.isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(page.getLast().coin().outpoint());
-                page = query(() -> page(batch, after));
-                outputs.addAll(page);
-            } while (page.size() == Calls.UNSPENT_PAGE);
-        }
-        return outputs;
+        return query(() -> {
+            List<Output> outputs = new ArrayList<>();
+            for (List<Address> batch : batches(owners)) {
+                WalletQueries.readPages(
+                        Calls.UNSPENT_PAGE,
+                        last -> {
+                            if (!outputs.isEmpty()) {
+                                progress.accept("listing coins: " + outputs.size() + " so far");
+                            }
+                            return page(batch, last.map(output -> output.coin().outpoint()));
+                        },
+                        outputs::add);
+            }
+            return outputs;
+        });
     }
 
     private List<Output> page(List<Address> owners, Optional<OutPoint> after)
             throws RpcException, InterruptedException {
         if (listsHeldCoins) {
-            try {
-                return client.call(WalletCalls.outputs(owners, after)).stream()
-                        .map(RpcWalletNode::output)
-                        .toList();
-            } catch (RpcException e) {
-                if (!WalletCalls.isUnsupported(e)) {
-                    throw e;
-                }
-                listsHeldCoins = false;
+            Optional<List<WalletCalls.HeldOutput>> held =
+                    client.callIfSupported(WalletCalls.outputs(owners, after));
+            if (held.isPresent()) {
+                return held.get().stream().map(RpcWalletNode::output).toList();
             }
+            listsHeldCoins = false;
         }
         return client.call(Calls.unspent(owners, 0, after)).stream()
                 .map(one -> new Output(coin(one), Optional.empty()))
@@ -109,14 +106,10 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
     }
 
     private boolean hasHistory(List<Address> addresses) throws RpcException, InterruptedException {
-        try {
-            return !client.call(WalletCalls.transfers(addresses, Optional.empty(), 1, true))
-                    .transfers()
-                    .isEmpty();
-        } catch (RpcException e) {
-            if (!WalletCalls.isUnsupported(e)) {
-                throw e;
-            }
+        Optional<WalletCalls.TransferPage> newest =
+                client.callIfSupported(WalletCalls.transfers(addresses, Optional.empty(), 1, true));
+        if (newest.isPresent()) {
+            return !newest.get().transfers().isEmpty();
         }
         for (Address address : addresses) {
             if (!client.call(Calls.history(address, 1, Optional.empty())).isEmpty()) {
@@ -126,17 +119,9 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
         return false;
     }
 
-    /** Falls back to the first rule set if the node does not report one: its fee suffices on any chain. */
     @Override
     public RuleSet rules() throws NodeException, InterruptedException {
-        try {
-            return RuleSet.of(client.call(Calls.rules()).inForce()).orElse(RuleSet.NEWEST);
-        } catch (RpcException e) {
-            if (WalletCalls.isUnsupported(e)) {
-                return RuleSet.FIRST;
-            }
-            throw failure(e);
-        }
+        return query(() -> WalletQueries.ruleSet(client));
     }
 
     @Override
