@@ -1,6 +1,7 @@
 package io.timecoin.cli;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Aborts a command with an exit code. Only the message is printed, so it must say what is wrong and what to do. */
 public final class CommandException extends RuntimeException {
@@ -42,6 +43,24 @@ public final class CommandException extends RuntimeException {
     /** Reports invalid input. */
     public static CommandException badInput(String message) {
         return new CommandException(ExitCode.BAD_INPUT, message);
+    }
+
+    /**
+     * Runs a step that validates the user's input, and reports its {@link IllegalArgumentException} as invalid input.
+     *
+     * @param prefix precedes that exception's message
+     */
+    public static <T> T validate(String prefix, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (IllegalArgumentException e) {
+            throw badInput(prefix + e.getMessage());
+        }
+    }
+
+    /** Like {@link #validate(String, Supplier)}, for a message that needs no prefix. */
+    public static <T> T validate(Supplier<T> step) {
+        return validate("", step);
     }
 
     /** Reports that the target does not exist or is not running. */

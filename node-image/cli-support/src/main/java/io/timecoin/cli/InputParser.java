@@ -3,6 +3,7 @@ package io.timecoin.cli;
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.crypto.Hash;
+
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,11 +59,8 @@ public final class InputParser {
      * @throws CommandException if it is invalid
      */
     public static Address address(String text) {
-        try {
-            return Address.parse(token(text));
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput("\"" + text + "\" is no address: " + e.getMessage());
-        }
+        return CommandException.validate(
+                "\"" + text + "\" is no address: ", () -> Address.parse(token(text)));
     }
 
     /**
@@ -73,11 +71,7 @@ public final class InputParser {
     public static long amount(String text) {
         String bare = text.replaceAll("[\\s\\p{Z}]", " ").replace('\u2019', '\'').strip();
         String number = UNIT.matcher(bare).replaceFirst("").strip();
-        try {
-            return Amounts.units(normalize(number));
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(String.valueOf(e.getMessage()));
-        }
+        return CommandException.validate(() -> Amounts.units(normalize(number)));
     }
 
     /** Normalizes a number to digits and a decimal point; returns other text unchanged. */

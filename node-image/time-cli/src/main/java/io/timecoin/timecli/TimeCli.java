@@ -7,6 +7,7 @@ import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.WalletException;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -16,8 +17,6 @@ import java.util.Objects;
 
 /** Entry point of {@code time-cli}; maps exceptions to messages and exit codes. */
 public final class TimeCli {
-    /** The RPC error reason for an unknown block, transaction or output. */
-    private static final String NOT_FOUND = "NOT_FOUND";
 
     private TimeCli() {}
 
@@ -69,7 +68,7 @@ public final class TimeCli {
 
     private static ExitCode codeOf(RpcException refused) {
         return switch (refused.reason()) {
-            case NOT_FOUND, RpcException.UNREACHABLE, RpcException.UNAUTHORIZED ->
+            case RpcException.NOT_FOUND, RpcException.UNREACHABLE, RpcException.UNAUTHORIZED ->
                     ExitCode.NOT_FOUND;
             case "INVALID_PARAMETER", "OUT_OF_RANGE" -> ExitCode.BAD_INPUT;
             default -> ExitCode.FAILED;

@@ -2,6 +2,7 @@ package io.timecoin.timecli.finality;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
@@ -21,18 +22,20 @@ import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.option.SavedResult;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** Verifies a transaction's finality certificate against the masternode set derived from the genesis. */
 @Command(
@@ -95,7 +98,10 @@ public final class FinalityCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Hash id = InputParser.transactionId(txid);
-        Genesis network = genesis();
+        Genesis network =
+                genesis.isPresent()
+                        ? SavedResult.genesis(genesis.get())
+                        : node.call(context, Calls.genesis());
         FinalityCertificate proof = parse(certificateText(id));
         MemberSet masternodes = masternodes(network, proof.set());
         Optional<String> fault = fault(proof, id, network.hash(), masternodes);
@@ -134,7 +140,7 @@ public final class FinalityCommand implements Callable<Integer> {
     }
 
     private MemberSet masternodes(Genesis network, long set)
-            throws IOException, RpcException, InterruptedException {
+            throws RpcException, InterruptedException {
         if (set == GENESIS_SET) {
             return network.memberSet();
         }
@@ -146,22 +152,10 @@ public final class FinalityCommand implements Callable<Integer> {
         }
     }
 
-    private Genesis genesis() throws IOException, RpcException, InterruptedException {
-        if (genesis.isPresent()) {
-            return SavedResult.genesis(genesis.get());
-        }
-        try (RpcClient client = node.client(context)) {
-            return client.call(Calls.genesis());
-        }
-    }
-
     private String certificateText(Hash id) throws IOException, RpcException, InterruptedException {
-        if (certificate.isPresent()) {
-            return SavedResult.certificate(certificate.get());
-        }
-        try (RpcClient client = node.client(context)) {
-            return client.call(Calls.finalityProof(id)).certificate().toHex();
-        }
+        return certificate.isPresent()
+                ? SavedResult.certificate(certificate.get())
+                : node.call(context, Calls.finalityProof(id)).certificate().toHex();
     }
 
     private static FinalityCertificate parse(String hex) {

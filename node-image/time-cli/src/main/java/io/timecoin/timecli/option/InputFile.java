@@ -2,6 +2,7 @@ package io.timecoin.timecli.option;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.node.text.TextDecoder;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -38,10 +39,7 @@ public final class InputFile {
      * @throws CommandException as {@link #bytes} does, or if it is not text
      */
     public static String text(Path file) throws IOException {
-        try {
-            return TextDecoder.decode(bytes(file));
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(file + ": " + e.getMessage());
-        }
+        byte[] content = bytes(file);
+        return CommandException.validate(file + ": ", () -> TextDecoder.decode(content));
     }
 }

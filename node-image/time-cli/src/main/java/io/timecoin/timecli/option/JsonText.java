@@ -1,7 +1,9 @@
 package io.timecoin.timecli.option;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.cli.Table;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -9,10 +11,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Renders JSON as readable text: an object as name-value lines, a list of objects as a table. */
-final class JsonText {
+public final class JsonText {
     private JsonText() {}
 
-    static List<String> lines(JsonNode value) {
+    public static List<String> lines(JsonNode value) {
         if (value.isObject()) {
             return object(value);
         }

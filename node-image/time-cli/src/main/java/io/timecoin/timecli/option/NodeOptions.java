@@ -1,18 +1,22 @@
 package io.timecoin.timecli.option;
 
+import io.timecoin.api.Call;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
+import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.LocalNodes;
 import io.timecoin.wallet.Wallet;
+
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import picocli.CommandLine.Option;
 
 /** Defines the options that select a node and its credentials. */
 public final class NodeOptions {
@@ -57,6 +61,13 @@ public final class NodeOptions {
         return client(nodes, named(nodes).orElseGet(nodes::only));
     }
 
+    /** Sends one call to the selected node. */
+    public <T> T call(CliContext context, Call<T> call) throws RpcException, InterruptedException {
+        try (RpcClient client = client(context)) {
+            return client.call(call);
+        }
+    }
+
     /** Creates a client for the selected node, which defaults to a local node of the wallet's chain. */
     public RpcClient client(CliContext context, Wallet wallet) {
         LocalNodes nodes = new LocalNodes(context);
@@ -93,20 +104,18 @@ public final class NodeOptions {
     }
 
     private static URI parse(String text) {
-        try {
-            URI uri = URI.create(text);
-            if (uri.getHost() != null
-                    && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
-                return uri;
-            }
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput("\"" + text + "\" is not a URL: " + e.getMessage());
+        URI uri =
+                CommandException.validate(
+                        "\"" + text + "\" is not a URL: ", () -> URI.create(text));
+        if (uri.getHost() != null
+                && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
+            return uri;
         }
         throw CommandException.badInput(
                 "\"" + text + "\" is not the URL of a node, such as http://127.0.0.1:24101");
     }
 
-    static String read(Path file) {
+    private static String read(Path file) {
         try {
             return Files.readString(file).strip();
         } catch (NoSuchFileException e) {

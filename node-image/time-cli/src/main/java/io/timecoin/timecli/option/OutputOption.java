@@ -1,9 +1,10 @@
 package io.timecoin.timecli.option;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Terminal;
-import java.util.List;
+
 import picocli.CommandLine.Option;
 
 /** Defines the option that selects the output format. */
@@ -20,11 +21,6 @@ public final class OutputOption {
             case TEXT -> JsonText.lines(result).forEach(terminal::print);
             case JSON -> terminal.print(result.toPrettyString());
         }
-    }
-
-    /** Renders a result as text. */
-    public static List<String> lines(JsonNode result) {
-        return JsonText.lines(result);
     }
 
     public boolean isText() {

@@ -1,22 +1,22 @@
 package io.timecoin.timecli.wallet;
 
-import io.timecoin.api.RpcClient;
-import io.timecoin.api.RpcException;
+import io.timecoin.api.Calls;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.SavedResult;
-import io.timecoin.timecli.wallet.session.NetworkIdentity;
 import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** Creates a wallet and prints its recovery phrase. */
 @Command(
@@ -41,12 +41,15 @@ final class Create implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Mnemonic mnemonic = Mnemonic.generate();
-        NetworkIdentity network = network();
+        Genesis network =
+                genesis.isPresent()
+                        ? SavedResult.genesis(genesis.get())
+                        : node.call(context, Calls.genesis());
         NewWallet.store(
                         context,
                         wallet,
                         network,
-                        Wallet.create(network.type(), network.chainId(), mnemonic))
+                        Wallet.create(network.type(), network.hash(), mnemonic))
                 .close();
         context.terminal()
                 .printErr(
@@ -57,14 +60,5 @@ final class Create implements Callable<Integer> {
         context.terminal().printErr("");
         // The recovery phrase is a result too, although it goes to standard error.
         return (context.terminal().errFailed() ? ExitCode.OUTPUT_LOST : ExitCode.OK).number();
-    }
-
-    private NetworkIdentity network() throws IOException, RpcException, InterruptedException {
-        if (genesis.isPresent()) {
-            return NetworkIdentity.of(SavedResult.genesis(genesis.get()));
-        }
-        try (RpcClient client = node.client(context)) {
-            return NetworkIdentity.of(client);
-        }
     }
 }

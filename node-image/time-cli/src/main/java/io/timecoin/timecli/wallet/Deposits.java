@@ -3,6 +3,7 @@ package io.timecoin.timecli.wallet;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
@@ -16,12 +17,14 @@ import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.DepositFeed;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 
 /** Lists incoming payments for programs that must credit each exactly once. */
 @Command(
@@ -55,7 +58,12 @@ final class Deposits implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Optional<DepositCursor> start = start();
+        Optional<DepositCursor> start =
+                after.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(
+                                CommandException.validate(
+                                        "--after: ", () -> DepositCursor.parse(after)));
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().await(NodeSync.DEFAULT_TIMEOUT);
             DepositFeed feed = new DepositFeed(online.node());
@@ -112,13 +120,5 @@ final class Deposits implements Callable<Integer> {
                         coin.outpoint(),
                         coin.owner(),
                         Amounts.text(coin.value()));
-    }
-
-    private Optional<DepositCursor> start() {
-        try {
-            return after.isEmpty() ? Optional.empty() : Optional.of(DepositCursor.parse(after));
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput("--after: " + e.getMessage());
-        }
     }
 }

@@ -12,12 +12,14 @@ import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
 
 /** Imports a private key into the wallet. */
 @Command(
@@ -53,7 +55,9 @@ final class ImportKey implements Callable<Integer> {
     private Bytes seed(Wallet into) throws IOException, WalletException {
         Bytes content = Bytes.of(InputFile.bytes(source));
         if (!content.startsWith(LEGACY_VERSION)) {
-            return seedOfText();
+            String text = InputFile.text(source);
+            return CommandException.validate(
+                    source + " is not a time-wallet.dat, and ", () -> PrivateKeyText.parse(text));
         }
         LegacyWallet legacy = LegacyWallet.parse(content);
         if (legacy.network() != into.network()) {
@@ -65,15 +69,5 @@ final class ImportKey implements Callable<Integer> {
                             + into.network().wireName());
         }
         return legacy.seed();
-    }
-
-    private Bytes seedOfText() throws IOException {
-        String text = InputFile.text(source);
-        try {
-            return PrivateKeyText.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(
-                    source + " is not a time-wallet.dat, and " + e.getMessage());
-        }
     }
 }

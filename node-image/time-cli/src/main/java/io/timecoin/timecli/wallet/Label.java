@@ -8,10 +8,12 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.WalletFile;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+
+import java.util.concurrent.Callable;
 
 /** Sets or removes the label of an address. */
 @Command(
@@ -44,17 +46,11 @@ final class Label implements Callable<Integer> {
         try (WalletFile file = wallet.open(context)) {
             AddressBook book = file.wallet().book();
             AddressBook changed =
-                    name.isBlank() ? book.withoutLabel(named) : withLabel(book, named);
+                    name.isBlank()
+                            ? book.withoutLabel(named)
+                            : CommandException.validate(() -> book.withLabel(named, name.strip()));
             file.update(content -> content.withBook(changed));
         }
         return ExitCode.OK.number();
-    }
-
-    private AddressBook withLabel(AddressBook book, Address named) {
-        try {
-            return book.withLabel(named, name.strip());
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(String.valueOf(e.getMessage()));
-        }
     }
 }

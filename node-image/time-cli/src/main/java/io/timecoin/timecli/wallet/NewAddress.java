@@ -1,25 +1,23 @@
 package io.timecoin.timecli.wallet;
 
-import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
-import io.timecoin.timecli.wallet.session.NetworkIdentity;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.ProgressReporter;
-import io.timecoin.timecli.wallet.session.RpcWalletNode;
 import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletFile;
-import java.io.IOException;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
 
 /** Derives new receiving addresses. */
 @Command(
@@ -66,7 +64,7 @@ final class NewAddress implements Callable<Integer> {
             int before = file.wallet().derived();
             int after = before + count;
             if (!beyondGap && after > AddressScan.GAP + 1) {
-                requireWithinGap(file.wallet(), after);
+                requireWithinGap(file, after);
             }
             file.update(content -> content.withDerived(after))
                     .addresses(before, after)
@@ -100,13 +98,10 @@ final class NewAddress implements Callable<Integer> {
         }
     }
 
-    private void requireWithinGap(Wallet content, int after)
-            throws RpcException, NodeException, InterruptedException {
-        try (RpcClient client = node.client(context, content)) {
-            NetworkIdentity.of(client).require(content);
-            ProgressReporter progress = new ProgressReporter(context);
-            if (!new AddressScan(new RpcWalletNode(client, progress), progress)
-                    .reaches(content, after)) {
+    private void requireWithinGap(WalletFile file, int after)
+            throws RpcException, NodeException, InterruptedException, IOException {
+        try (OnlineWallet online = OnlineWallet.connect(context, file, node)) {
+            if (!online.scan().reaches(file.wallet(), after)) {
                 throw CommandException.badInput(
                         "a restore would miss an address that follows "
                                 + AddressScan.GAP

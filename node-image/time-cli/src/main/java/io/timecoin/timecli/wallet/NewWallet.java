@@ -1,11 +1,12 @@
 package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.timecli.wallet.session.NetworkIdentity;
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
+
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -14,7 +15,7 @@ final class NewWallet {
     private NewWallet() {}
 
     static WalletFile store(
-            CliContext context, WalletOptions options, NetworkIdentity network, Wallet wallet)
+            CliContext context, WalletOptions options, Genesis genesis, Wallet wallet)
             throws WalletException, IOException {
         // Before the file exists: if keys cannot be derived here, no wallet may remain whose phrase
         // was never shown.
@@ -27,7 +28,7 @@ final class NewWallet {
                             "wallet "
                                     + options.file(context)
                                     + " for the network "
-                                    + network.name()
+                                    + genesis.network()
                                     + "; its first address:");
             context.terminal().print(address);
             if (context.terminal().outFailed()) {

@@ -1,10 +1,11 @@
 package io.timecoin.timecli.wallet;
 
+import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.timecli.option.NodeOptions;
-import io.timecoin.timecli.wallet.session.NetworkIdentity;
 import io.timecoin.timecli.wallet.session.NodeSync;
 import io.timecoin.timecli.wallet.session.ProgressReporter;
 import io.timecoin.timecli.wallet.session.RpcWalletNode;
@@ -12,13 +13,15 @@ import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Restores a wallet from its recovery phrase. */
 @Command(
@@ -42,10 +45,10 @@ final class Restore implements Callable<Integer> {
     public Integer call() throws Exception {
         Mnemonic mnemonic = Mnemonic.parse(words());
         try (RpcClient client = node.client(context)) {
-            NetworkIdentity network = NetworkIdentity.of(client);
+            Genesis network = client.call(Calls.genesis());
             new NodeSync(context, client).require();
             ProgressReporter progress = new ProgressReporter(context);
-            Wallet first = Wallet.create(network.type(), network.chainId(), mnemonic);
+            Wallet first = Wallet.create(network.type(), network.hash(), mnemonic);
             RpcWalletNode chain = new RpcWalletNode(client, progress);
             int used = new AddressScan(chain, progress).count(first, gap.addresses());
             if (chain.isPruned()) {

@@ -9,11 +9,13 @@ import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletFile;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.util.concurrent.Callable;
 
 /** Adds or removes a watch-only address. */
 @Command(
@@ -55,10 +57,6 @@ final class Watch implements Callable<Integer> {
         if (content.keys().containsKey(watched)) {
             throw CommandException.badInput("the wallet has the key of " + watched);
         }
-        try {
-            return content.book().withWatched(watched);
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(String.valueOf(e.getMessage()));
-        }
+        return CommandException.validate(() -> content.book().withWatched(watched));
     }
 }

@@ -2,6 +2,7 @@ package io.timecoin.timecli.wallet.masternode;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcException;
@@ -34,6 +35,10 @@ import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Registration;
 import io.timecoin.wallet.SpendOutcome;
 import io.timecoin.wallet.Wallet;
+
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,8 +49,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Holds the options and logic that the masternode commands share: funding and sending a membership record. */
 final class MembershipRequest {
@@ -147,11 +150,8 @@ final class MembershipRequest {
     /** Reads the masternode's private key from a file. */
     static Signer key(Path file) throws IOException {
         String text = InputFile.text(file);
-        try {
-            return new Ed25519().signer(PrivateKeyText.parse(text));
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(file + ": " + e.getMessage());
-        }
+        return CommandException.validate(
+                file + ": ", () -> new Ed25519().signer(PrivateKeyText.parse(text)));
     }
 
     /** Returns a key's registration. Fails while this wallet has a pending record for that key. */

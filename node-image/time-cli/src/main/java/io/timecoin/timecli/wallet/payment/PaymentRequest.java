@@ -4,6 +4,7 @@ import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.InputParser;
 import io.timecoin.node.chain.Address;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -50,12 +51,8 @@ record PaymentRequest(Address to, Optional<Long> amount) {
     }
 
     private static long units(String decimal) {
-        try {
-            return Amounts.units(decimal);
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(
-                    "this request has an invalid amount: " + e.getMessage());
-        }
+        return CommandException.validate(
+                "this request has an invalid amount: ", () -> Amounts.units(decimal));
     }
 
     String link() {

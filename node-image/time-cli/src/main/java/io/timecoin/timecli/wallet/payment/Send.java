@@ -3,6 +3,7 @@ package io.timecoin.timecli.wallet.payment;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
@@ -20,6 +21,12 @@ import io.timecoin.wallet.Order;
 import io.timecoin.wallet.PaymentPlan;
 import io.timecoin.wallet.Recipient;
 import io.timecoin.wallet.SpendOutcome;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,10 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Pays one or more addresses and waits until the payment is final. */
 @Command(
@@ -83,7 +86,7 @@ public final class Send implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Order request = request();
+        Order request = CommandException.validate(this::request);
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().await(spending.timeout());
             Account account = online.account();
@@ -130,19 +133,15 @@ public final class Send implements Callable<Integer> {
                             + others.getLast()
                             + "\" has no amount: give an ADDRESS and an AMOUNT for each recipient");
         }
-        try {
-            PaymentRequest first = PaymentRequest.parse(receiver);
-            if (isEverything(amount) && others.isEmpty() && first.amount().isEmpty()) {
-                return Order.sweep(id, first.to());
-            }
-            List<Recipient> recipients = new ArrayList<>(List.of(recipient(first, amount)));
-            for (int i = 0; i < others.size(); i += 2) {
-                recipients.add(recipient(PaymentRequest.parse(others.get(i)), others.get(i + 1)));
-            }
-            return Order.pay(id, recipients);
-        } catch (IllegalArgumentException e) {
-            throw CommandException.badInput(String.valueOf(e.getMessage()));
+        PaymentRequest first = PaymentRequest.parse(receiver);
+        if (isEverything(amount) && others.isEmpty() && first.amount().isEmpty()) {
+            return Order.sweep(id, first.to());
         }
+        List<Recipient> recipients = new ArrayList<>(List.of(recipient(first, amount)));
+        for (int i = 0; i < others.size(); i += 2) {
+            recipients.add(recipient(PaymentRequest.parse(others.get(i)), others.get(i + 1)));
+        }
+        return Order.pay(id, recipients);
     }
 
     private static boolean isEverything(String amount) {

@@ -1,15 +1,19 @@
 package io.timecoin.timecli.wallet.payment;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.Terminal;
+import io.timecoin.timecli.option.JsonText;
 import io.timecoin.timecli.option.OutputOption;
+
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import picocli.CommandLine.Option;
 
 /** Defines the options that all spending commands share: timeout, fee limit, dry run and confirmation. */
 public final class SpendOptions {
@@ -65,7 +69,7 @@ public final class SpendOptions {
             return false;
         }
         if (!yes && output.isText() && terminal.interactive()) {
-            OutputOption.lines(cost).forEach(terminal::printErr);
+            JsonText.lines(cost).forEach(terminal::printErr);
             if (!terminal.confirm("Send it?")) {
                 throw CommandException.badInput("nothing was sent");
             }

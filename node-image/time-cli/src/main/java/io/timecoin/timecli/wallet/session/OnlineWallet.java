@@ -1,8 +1,11 @@
 package io.timecoin.timecli.wallet.session;
 
+import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
+import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.wallet.Account;
@@ -14,6 +17,7 @@ import io.timecoin.wallet.SpendOutcome;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
+
 import java.io.IOException;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -50,7 +54,7 @@ public record OnlineWallet(
             throws RpcException, InterruptedException {
         RpcClient client = options.client(context, file.wallet());
         try {
-            NetworkIdentity.of(client).require(file.wallet());
+            requireSameChain(file.wallet(), client.call(Calls.genesis()));
         } catch (RpcException | InterruptedException | RuntimeException e) {
             client.close();
             throw e;
@@ -58,6 +62,15 @@ public record OnlineWallet(
         ProgressReporter progress = new ProgressReporter(context);
         return new OnlineWallet(
                 context, file, client, new RpcWalletNode(client, progress), progress, ownsFile);
+    }
+
+    /** The wallet's signatures are invalid on any other chain. The chain ID is computed from the settings, not trusted. */
+    private static void requireSameChain(Wallet wallet, Genesis genesis) {
+        if (!wallet.chainId().equals(genesis.hash())) {
+            throw CommandException.badInput(
+                    "this wallet belongs to the chain %s, and the node to %s with the chain %s; choose another node (--rpc-url) or wallet (-w)"
+                            .formatted(wallet.chainId(), genesis.network(), genesis.hash()));
+        }
     }
 
     public Wallet wallet() {
