@@ -2,34 +2,33 @@ package io.timecoin.timecli.wallet;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.OutputOption;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.WalletFile;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /** Lists the wallet's addresses. */
 @Command(
         name = "addresses",
-        mixinStandardHelpOptions = true,
         description =
                 "Lists the wallet's addresses, oldest first. In a terminal and in JSON, also "
                         + "lists labels and watch-only addresses.")
-final class Addresses implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Addresses extends WalletSubcommand {
 
     @Mixin private final OutputOption output = new OutputOption();
 
     Addresses(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

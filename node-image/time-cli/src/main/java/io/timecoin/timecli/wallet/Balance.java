@@ -3,6 +3,7 @@ package io.timecoin.timecli.wallet;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
@@ -10,30 +11,28 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Holdings;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Shows the wallet's balance. */
 @Command(
         name = "balance",
-        mixinStandardHelpOptions = true,
         description =
                 "Shows what the wallet holds: in total, and what is spendable, pending, locked or frozen.")
-final class Balance implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Balance extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
 
     Balance(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

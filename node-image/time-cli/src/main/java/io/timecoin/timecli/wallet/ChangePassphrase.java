@@ -4,24 +4,22 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.WalletFile;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Re-encrypts the wallet with a new passphrase. */
 @Command(
         name = "change-passphrase",
-        mixinStandardHelpOptions = true,
         description =
                 "Encrypts the wallet file under a new passphrase. Existing copies still open with the old one.")
-final class ChangePassphrase implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class ChangePassphrase extends WalletSubcommand {
 
     @Option(
             names = "--new-passphrase-file",
@@ -30,7 +28,7 @@ final class ChangePassphrase implements Callable<Integer> {
     private Optional<Path> source = Optional.empty();
 
     ChangePassphrase(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

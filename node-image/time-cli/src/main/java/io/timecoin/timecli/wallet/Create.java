@@ -6,7 +6,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.SavedResult;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
 
@@ -16,16 +16,10 @@ import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /** Creates a wallet and prints its recovery phrase. */
-@Command(
-        name = "create",
-        mixinStandardHelpOptions = true,
-        description = "Creates a wallet and shows its recovery phrase.")
-final class Create implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+@Command(name = "create", description = "Creates a wallet and shows its recovery phrase.")
+final class Create extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Option(
@@ -35,7 +29,7 @@ final class Create implements Callable<Integer> {
     private Optional<Path> genesis = Optional.empty();
 
     Create(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

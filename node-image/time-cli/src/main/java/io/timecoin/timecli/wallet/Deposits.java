@@ -13,7 +13,7 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.session.NodeSync;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.DepositFeed;
@@ -24,18 +24,14 @@ import picocli.CommandLine.Option;
 
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
 /** Lists incoming payments for programs that must credit each exactly once. */
 @Command(
         name = "deposits",
-        mixinStandardHelpOptions = true,
         description =
                 "Lists the payments that others made to this wallet and that are in blocks, oldest first,"
                         + " one a line: CURSOR TXID:VOUT ADDRESS AMOUNT.")
-final class Deposits implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Deposits extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
     @Mixin private final GapOption gap = new GapOption();
@@ -53,7 +49,7 @@ final class Deposits implements Callable<Integer> {
     private boolean watched;
 
     Deposits(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

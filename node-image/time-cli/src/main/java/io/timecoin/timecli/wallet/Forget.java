@@ -8,28 +8,26 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletFile;
-import java.io.IOException;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.io.IOException;
+
 /** Abandons a pending transaction, which releases its coins. */
 @Command(
         name = "forget",
-        mixinStandardHelpOptions = true,
         description =
                 "Forgets a pending transaction, so that its coins and its --id can be used again. Only"
                         + " for one that no node can have: otherwise its coins may freeze, or it may be paid"
                         + " twice. If a node answers, it must show that the coins are unspent.")
-final class Forget implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Forget extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Option(
@@ -41,7 +39,7 @@ final class Forget implements Callable<Integer> {
     private String txid = "";
 
     Forget(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

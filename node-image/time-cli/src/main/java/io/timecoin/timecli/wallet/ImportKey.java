@@ -6,7 +6,7 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PrivateKeyText;
 import io.timecoin.timecli.option.InputFile;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.LegacyWallet;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Wallet;
@@ -14,23 +14,18 @@ import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 
 /** Imports a private key into the wallet. */
 @Command(
         name = "import",
-        mixinStandardHelpOptions = true,
         description =
                 "Imports a private key, such as a masternode's, or a time-wallet.dat from "
                         + "timed. The recovery phrase does not restore imported keys.")
-final class ImportKey implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class ImportKey extends WalletSubcommand {
 
     /** The version prefix of a time-wallet.dat, which no text file starts with. */
     private static final Bytes LEGACY_VERSION = Bytes.fromHex("01000000");
@@ -39,7 +34,7 @@ final class ImportKey implements Callable<Integer> {
     private Path source = Path.of("");
 
     ImportKey(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

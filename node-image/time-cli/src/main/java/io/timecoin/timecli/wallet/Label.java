@@ -5,26 +5,20 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.WalletFile;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-
-import java.util.concurrent.Callable;
 
 /** Sets or removes the label of an address. */
 @Command(
         name = "label",
-        mixinStandardHelpOptions = true,
         description =
                 "Labels an address. Labels are stored only in the wallet file; the recovery "
                         + "phrase does not restore them.")
-final class Label implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Label extends WalletSubcommand {
 
     @Parameters(index = "0", paramLabel = "ADDRESS", description = "Any address.")
     private String address = "";
@@ -37,7 +31,7 @@ final class Label implements Callable<Integer> {
     private String name = "";
 
     Label(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

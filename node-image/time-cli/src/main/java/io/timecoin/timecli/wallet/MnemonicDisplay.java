@@ -2,23 +2,19 @@ package io.timecoin.timecli.wallet;
 
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.WalletFile;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Prints the recovery phrase. */
 @Command(
         name = "words",
-        mixinStandardHelpOptions = true,
         description = "Shows the recovery phrase. Anyone who sees it can spend the wallet's coins.")
-final class MnemonicDisplay implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class MnemonicDisplay extends WalletSubcommand {
 
     MnemonicDisplay(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

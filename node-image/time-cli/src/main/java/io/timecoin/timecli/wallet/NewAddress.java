@@ -6,7 +6,7 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Wallet;
@@ -17,17 +17,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 
 /** Derives new receiving addresses. */
 @Command(
         name = "new-address",
-        mixinStandardHelpOptions = true,
         description =
                 "Hands out another address, which the recovery phrase restores. If a node answers, addresses that were paid before are skipped.")
-final class NewAddress implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class NewAddress extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Option(
@@ -50,7 +46,7 @@ final class NewAddress implements Callable<Integer> {
     private boolean offline;
 
     NewAddress(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.timecoin.timecli.wallet;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
@@ -12,33 +13,31 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletFile;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Lists the signed transactions that are not known to be final. */
 @Command(
         name = "pending",
-        mixinStandardHelpOptions = true,
         description =
                 "Lists payments that are signed but not final; their coins are reserved. "
                         + "Without a node, the list may include payments that are final by now.")
-final class Pending implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Pending extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
 
     Pending(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

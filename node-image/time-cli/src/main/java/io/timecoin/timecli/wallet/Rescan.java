@@ -4,25 +4,22 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
-import java.util.concurrent.Callable;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Scans for used addresses beyond those that the wallet has derived. */
 @Command(
         name = "rescan",
-        mixinStandardHelpOptions = true,
         description =
                 "Looks for paid addresses of the recovery phrase beyond those that the wallet has, and adds them.")
-final class Rescan implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Rescan extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final GapOption gap = new GapOption();
 
     Rescan(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -5,26 +5,24 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.payment.SpendReport;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.SpendOutcome;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /** Rebroadcasts the pending transactions. */
 @Command(
         name = "resend",
-        mixinStandardHelpOptions = true,
         description =
                 "Sends the pending transactions again, byte for byte, and waits until they are final. This is"
                         + " always safe.")
-final class Resend implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Resend extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Option(
@@ -35,7 +33,7 @@ final class Resend implements Callable<Integer> {
     private int timeoutSeconds = 30;
 
     Resend(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

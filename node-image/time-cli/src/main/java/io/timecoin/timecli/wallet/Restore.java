@@ -9,7 +9,7 @@ import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.NodeSync;
 import io.timecoin.timecli.wallet.session.ProgressReporter;
 import io.timecoin.timecli.wallet.session.RpcWalletNode;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
@@ -21,24 +21,20 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Callable;
 
 /** Restores a wallet from its recovery phrase. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
         description =
                 "Restores a wallet from the recovery phrase on standard input, and scans for "
                         + "its addresses that hold coins.")
-final class Restore implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Restore extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Mixin private final GapOption gap = new GapOption();
 
     Restore(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -5,27 +5,21 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletFile;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-
-import java.util.concurrent.Callable;
 
 /** Adds or removes a watch-only address. */
 @Command(
         name = "watch",
-        mixinStandardHelpOptions = true,
         description =
                 "Adds a watch-only address, which balance and history --watched then include.")
-final class Watch implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+final class Watch extends WalletSubcommand {
 
     @Parameters(paramLabel = "ADDRESS", description = "The address to watch.")
     private String address = "";
@@ -34,7 +28,7 @@ final class Watch implements Callable<Integer> {
     private boolean stop;
 
     Watch(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.timecoin.timecli.wallet.history;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Table;
@@ -11,31 +12,29 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.TimeRange;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.Holdings;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Wallet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
 /** Lists the wallet's incoming and outgoing payments. */
 @Command(
         name = "history",
-        mixinStandardHelpOptions = true,
         description =
                 "Lists payments, newest first, with time, amount, fee, counterparty and finality.")
-public final class History implements Callable<Integer> {
+public final class History extends WalletSubcommand {
     private static final int DEFAULT_ROWS = 50;
 
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
 
     @Option(
@@ -78,7 +77,7 @@ public final class History implements Callable<Integer> {
     }
 
     public History(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

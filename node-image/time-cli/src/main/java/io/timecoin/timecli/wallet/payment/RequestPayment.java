@@ -2,6 +2,7 @@ package io.timecoin.timecli.wallet.payment;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
@@ -11,25 +12,23 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.timecli.option.OutputOption;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.WalletFile;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.util.Optional;
+import java.util.Set;
+
 /** Creates a payment link and its QR code. */
 @Command(
         name = "request",
-        mixinStandardHelpOptions = true,
         description =
                 "Creates a payment link, and in a terminal a QR code. Pay it with time-cli send LINK.")
-public final class RequestPayment implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+public final class RequestPayment extends WalletSubcommand {
     @Mixin private final OutputOption output = new OutputOption();
 
     @Parameters(
@@ -45,7 +44,7 @@ public final class RequestPayment implements Callable<Integer> {
     private Optional<String> address = Optional.empty();
 
     public RequestPayment(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

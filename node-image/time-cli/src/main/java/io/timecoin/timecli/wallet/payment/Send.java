@@ -13,7 +13,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.Holdings;
@@ -33,22 +33,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /** Pays one or more addresses and waits until the payment is final. */
 @Command(
         name = "send",
         aliases = "send-to-address",
-        mixinStandardHelpOptions = true,
         description =
                 "Pays one or more addresses and waits until the payment is final. Exit code 4 means that"
                         + " it is pending: do not pay again, but repeat the command with the same --id, or"
                         + " run wallet resend.")
-public final class Send implements Callable<Integer> {
+public final class Send extends WalletSubcommand {
     private static final String EVERYTHING = "all";
 
-    private final CliContext context;
-    @Mixin private final WalletOptions wallet = new WalletOptions();
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
     @Mixin private final SpendOptions spending = new SpendOptions();
@@ -81,7 +77,7 @@ public final class Send implements Callable<Integer> {
     private Optional<String> id = Optional.empty();
 
     public Send(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
