@@ -10,6 +10,7 @@ import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,26 +86,19 @@ record BenchNetwork(
 
     /** Starts the network; a local one uses free ports. */
     private RolloutStatus start() throws IOException {
-        List<String> ports =
-                on.kind() == PlatformOption.Kind.LOCAL
-                        ? List.of(
-                                "--port-base",
-                                Integer.toString(PortBlock.anyFree(PortBlock.SLOTS).base()))
-                        : List.of();
-        return apply(Benchmark.IMAGE, "Parallel", ports);
-    }
-
-    private RolloutStatus apply(String image, String strategy) throws IOException {
-        return apply(image, strategy, List.of());
+        if (on.kind() != PlatformOption.Kind.LOCAL) {
+            return apply(Benchmark.IMAGE, "Parallel");
+        }
+        String base = Integer.toString(PortBlock.anyFree(PortBlock.SLOTS).base());
+        return apply(Benchmark.IMAGE, "Parallel", "--port-base", base);
     }
 
     /** Applies the manifest, waits, and returns the resulting rollout. */
-    private RolloutStatus apply(String image, String strategy, List<String> more)
-            throws IOException {
+    private RolloutStatus apply(String image, String strategy, String... more) throws IOException {
         Path file = folder.resolve(name() + ".yaml");
         Files.writeString(file, manifest(image, strategy));
         List<String> arguments = command("up", file.toString());
-        arguments.addAll(more);
+        arguments.addAll(List.of(more));
         run(arguments);
         return Optional.ofNullable(client().status().rollout())
                 .orElseThrow(() -> CommandException.failed(name() + " reports no rollout"));

@@ -8,12 +8,12 @@ import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Image;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Measures how much a flood of invalid input to one masternode slows the network's commits. Quiet and flooded periods
@@ -52,15 +52,8 @@ record FloodRound(CliContext context, Image image, Path folder, Samples samples)
 
     /** Waits for one period and returns all nodes' commit times in it, in milliseconds. */
     private static List<Double> commits(UnsupervisedNetwork network) throws InterruptedException {
-        List<List<String>> before = network.logs();
+        NodeLogTimings before = network.logs();
         Thread.sleep(PERIOD);
-        List<List<String>> after = network.logs();
-        return new NodeLogTimings(
-                        IntStream.range(0, after.size())
-                                .mapToObj(i ->
-                                        after.get(i)
-                                                .subList(before.get(i).size(), after.get(i).size()))
-                                .toList())
-                .commits();
+        return network.logs().since(before).commits();
     }
 }

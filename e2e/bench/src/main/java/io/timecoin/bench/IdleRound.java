@@ -6,10 +6,10 @@ import io.timecoin.bench.metrics.ProcessStats;
 import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Image;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Measures the CPU usage of idle, connected masternodes.
@@ -30,20 +30,8 @@ record IdleRound(CliContext context, Image image, Path folder, Samples samples) 
         try (UnsupervisedNetwork network =
                 UnsupervisedNetwork.start(context, image, folder, BLOCK_INTERVAL)) {
             Thread.sleep(SETTLE);
-            List<Duration> before = cpuTimes(network);
-            Thread.sleep(IDLE_TIME);
-            List<Duration> after = cpuTimes(network);
-            for (int i = 0; i < before.size(); i++) {
-                samples.add(
-                        NodeBenchMetrics.IDLE,
-                        100.0
-                                * (double) after.get(i).minus(before.get(i)).toMillis()
-                                / (double) IDLE_TIME.toMillis());
-            }
+            samples.addAll(
+                    NodeBenchMetrics.IDLE, ProcessStats.cpuPercent(network.processes(), IDLE_TIME));
         }
-    }
-
-    private static List<Duration> cpuTimes(UnsupervisedNetwork network) {
-        return network.processes().stream().map(ProcessStats::cpuTime).toList();
     }
 }

@@ -14,15 +14,14 @@ import io.timecoin.timenet.load.CoinSupply;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.timenet.local.LocalFunds;
-import io.timecoin.timenet.state.Networks;
 import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.wallet.WalletException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Starts a network, creates a large UTXO set, and measures node memory and snapshot times. */
 record LargeUtxoSetRound(BenchSandbox sandbox, Image image, Samples samples) {
@@ -34,12 +33,9 @@ record LargeUtxoSetRound(BenchSandbox sandbox, Image image, Samples samples) {
     void run(int coins) throws IOException, InterruptedException, RpcException, WalletException {
         try {
             sandbox.up();
-            LocalFunds funds =
-                    new LocalFunds(
-                            sandbox.context(),
-                            Networks.of(sandbox.context()).existing(Optional.empty()));
+            LocalFunds funds = sandbox.funds();
             try (Funds.Hold _ = funds.lock();
-                    RpcClient node = new RpcClient(funds.access().getFirst().get())) {
+                    RpcClient node = funds.client()) {
                 new CoinSupply(GenesisFunds.of(funds.key(), node), VALUE).create(coins, OWNERS);
             }
             samples.addAll(

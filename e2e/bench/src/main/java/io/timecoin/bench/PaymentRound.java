@@ -5,7 +5,6 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.bench.harness.BenchSandbox;
 import io.timecoin.bench.load.SignedLoad;
-import io.timecoin.bench.load.SignedPayments;
 import io.timecoin.bench.metrics.BenchMetric;
 import io.timecoin.bench.metrics.NodeScrape;
 import io.timecoin.bench.metrics.PaymentBenchMetrics;
@@ -18,12 +17,11 @@ import io.timecoin.timenet.load.LoadReport;
 import io.timecoin.timenet.load.LoadRun;
 import io.timecoin.timenet.local.LocalFunds;
 import io.timecoin.timenet.state.NetworkFolder;
-import io.timecoin.timenet.state.Networks;
 import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.wallet.WalletException;
+
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 
 /** Starts a network, runs peak, steady, excessive and burst load against it, and stops it. */
@@ -54,8 +52,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples) {
             throws IOException, InterruptedException, RpcException, WalletException {
         try {
             sandbox.up();
-            NetworkFolder network = Networks.of(sandbox.context()).existing(Optional.empty());
-            LocalFunds funds = new LocalFunds(sandbox.context(), network);
+            LocalFunds funds = sandbox.funds();
             loadSigned(funds);
             LoadReport steady = load(funds, STEADY);
             samples.add(PaymentBenchMetrics.FINALITY_MEDIAN, steady.medianMillis());
@@ -66,7 +63,7 @@ record PaymentRound(BenchSandbox sandbox, Samples samples) {
             LoadReport burst = load(funds, BURST);
             samples.add(PaymentBenchMetrics.BURST, (double) burst.finalized());
             samples.add(PaymentBenchMetrics.CONNECTIONS_LOST, burst.connectionsLost());
-            addPeakMemory(network);
+            addPeakMemory(funds.network());
             if (rests) {
                 Thread.sleep(IDLE_TIME);
                 samples.addAll(
@@ -88,9 +85,8 @@ record PaymentRound(BenchSandbox sandbox, Samples samples) {
     private void loadSigned(LocalFunds funds)
             throws IOException, InterruptedException, RpcException, WalletException {
         sandbox.context().terminal().printErr("signing payments");
-        try (SignedLoad load =
-                        new SignedLoad(SignedPayments.sign(funds, WARM_UP + SUSTAINED + OVERLOAD));
-                RpcClient node = new RpcClient(funds.access().getFirst().get())) {
+        try (SignedLoad load = SignedLoad.sign(funds, WARM_UP + SUSTAINED + OVERLOAD);
+                RpcClient node = funds.client()) {
             Confirmations blocks = new Confirmations(node.call(Calls.blockCount()));
             load.connect(funds);
             sandbox.context().terminal().printErr("warming up");

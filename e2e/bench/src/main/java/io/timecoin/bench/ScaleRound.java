@@ -12,8 +12,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.timenet.local.process.SupervisorProcess;
-import io.timecoin.timenet.state.NetworkFolder;
-import io.timecoin.timenet.state.Networks;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -123,12 +121,12 @@ final class ScaleRound {
         // The JIT compiler and the first heartbeats are not idle work.
         Thread.sleep(MINUTE);
         List<ProcessHandle> all =
-                Stream.concat(nodes().stream(), new SupervisorProcess(network()).running().stream())
+                Stream.concat(
+                                nodes().stream(),
+                                new SupervisorProcess(sandbox.network()).running().stream())
                         .toList();
-        Duration before = cpuTime(all);
-        Thread.sleep(MINUTE);
-        long used = cpuTime(all).minus(before).toMillis();
-        add("idle CPU with the supervisor, of one core", "%", 100.0 * used / MINUTE.toMillis());
+        double cpu = ProcessStats.cpuPercent(all, MINUTE).stream().reduce(0.0, Double::sum);
+        add("idle CPU with the supervisor, of one core", "%", cpu);
         for (ProcessHandle node : nodes()) {
             ProcessStats.residentMegabytes(node)
                     .ifPresent(megabytes -> samples.add(measure("idle memory", "MB"), megabytes));
@@ -215,16 +213,8 @@ final class ScaleRound {
         return new BenchMetric(size + " masternodes: " + title, unit, MetricTarget.none());
     }
 
-    private NetworkFolder network() {
-        return Networks.of(sandbox.context()).existing(Optional.empty());
-    }
-
     private List<ProcessHandle> nodes() {
-        return network().nodes().stream().flatMap(node -> node.running().stream()).toList();
-    }
-
-    private static Duration cpuTime(List<ProcessHandle> processes) {
-        return processes.stream().map(ProcessStats::cpuTime).reduce(Duration.ZERO, Duration::plus);
+        return sandbox.network().nodes().stream().flatMap(node -> node.running().stream()).toList();
     }
 
     private Instant now() {

@@ -1,5 +1,6 @@
 package io.timecoin.bench;
 
+import io.timecoin.cli.context.StateFiles;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Block;
@@ -24,6 +25,7 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.StoreIdentity;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,11 +107,7 @@ public final class StoreGrowth {
         try (ChainStore store = ChainStore.open(folder, new StoreIdentity(GENESIS, KEY))) {
             use.accept(new StoreGrowth(store, seed));
         } finally {
-            try (Stream<Path> tree = Files.walk(folder)) {
-                for (Path path : tree.toList().reversed()) {
-                    Files.delete(path);
-                }
-            }
+            StateFiles.deleteTree(folder);
         }
     }
 

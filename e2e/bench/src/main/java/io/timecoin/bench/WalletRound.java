@@ -1,6 +1,7 @@
 package io.timecoin.bench;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
@@ -11,31 +12,25 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.NetworkType;
-import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.load.BusyRetry;
+import io.timecoin.timenet.load.CoinSupply;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;
+import io.timecoin.timenet.load.LoadCoin;
 import io.timecoin.timenet.local.LocalFunds;
-import io.timecoin.timenet.state.Networks;
-import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.Mnemonic;
-import io.timecoin.wallet.OwnedKey;
-import io.timecoin.wallet.PendingSpend;
-import io.timecoin.wallet.Spending;
 import io.timecoin.wallet.Wallet;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -61,14 +56,11 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
 
     /** The cost of each command, by its name. */
     Map<String, Cost> run() throws Exception {
-        LocalFunds funds =
-                new LocalFunds(
-                        sandbox.context(),
-                        Networks.of(sandbox.context()).existing(Optional.empty()));
+        LocalFunds funds = sandbox.funds();
         Mnemonic phrase = Mnemonic.generate();
         Address treasury;
         try (Funds.Hold _ = funds.lock();
-                RpcClient node = new RpcClient(funds.access().getFirst().get())) {
+                RpcClient node = funds.client()) {
             GenesisFunds source = GenesisFunds.of(funds.key(), node);
             NetworkType network = source.genesis().type();
             treasury = funds.key().address(network);
@@ -81,10 +73,7 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
         Map<String, Cost> costs = new LinkedHashMap<>();
         costs.put("restore", measure(input, "wallet", "restore"));
         costs.put("balance", measure(input, "wallet", "balance", "-o", "json"));
-        require(
-                "coins in the balance",
-                JSON.readTree(file("output").toFile()).path("coins").asInt(),
-                coins);
+        require("coins in the balance", coinsInBalance(), coins);
         costs.put("CSV history", measure(input, "wallet", "history", "-o", "csv"));
         require("rows of the history", Files.readAllLines(file("output")).size() - 1, coins);
         costs.put(
@@ -97,70 +86,35 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
                         "--timeout",
                         "" + TIMEOUT.toSeconds()));
         measure(input, "wallet", "balance", "-o", "json");
-        require(
-                "coins after the sweep",
-                JSON.readTree(file("output").toFile()).path("coins").asInt(),
-                0);
+        require("coins after the sweep", coinsInBalance(), 0);
         return costs;
     }
 
     private void reward(GenesisFunds treasury, List<Address> owners) throws Exception {
-        OwnedKey payer =
-                Wallet.create(treasury.genesis().type(), Hash.ZERO, Mnemonic.generate())
-                        .keys()
-                        .values()
-                        .iterator()
-                        .next();
-        Address from = payer.address(treasury.genesis().type());
+        RpcClient node = treasury.node();
         Hash chain = treasury.genesis().hash();
         try (ExecutorService senders = Executors.newFixedThreadPool(SENDERS)) {
             for (int paid = 0; paid < coins; paid += BATCH) {
                 sandbox.context().terminal().printErr("paying rewards: " + paid + " of " + coins);
-                int count = Math.min(BATCH, coins - paid);
-                PendingSpend split = treasury.prepare(Collections.nCopies(count, from), SOURCE);
-                submit(treasury.node(), split.transaction());
-                awaitBlock(treasury.node(), split.txid());
+                List<LoadCoin> sources =
+                        new CoinSupply(treasury, SOURCE).create(Math.min(BATCH, coins - paid), 1);
+                awaitBlock(node, sources.getFirst().outpoint().txid());
                 List<Future<Hash>> sent = new ArrayList<>();
-                for (int i = 0; i < count; i++) {
-                    List<Coin> input =
-                            List.of(new Coin(new OutPoint(split.txid(), i), SOURCE, from));
-                    List<TxOutput> output =
-                            List.of(
-                                    Spending.output(
-                                            REWARD, owners.get((paid + i) % owners.size())));
-                    sent.add(
-                            senders.submit(() ->
-                                    submit(
-                                            treasury.node(),
-                                            Spending.sign(
-                                                            chain,
-                                                            input,
-                                                            output,
-                                                            _ -> payer.signer(),
-                                                            Instant.now())
-                                                    .transaction())));
+                for (LoadCoin source : sources) {
+                    Address owner = owners.get((paid + sent.size()) % owners.size());
+                    sent.add(senders.submit(() -> submit(node, source.payTo(owner, chain))));
                 }
                 for (Future<Hash> one : sent) {
                     one.get();
                 }
-                awaitBlock(treasury.node(), sent.getLast().get());
+                awaitBlock(node, sent.getLast().get());
             }
         }
     }
 
     private static Hash submit(RpcClient node, Transaction transaction)
             throws RpcException, InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            try {
-                return node.call(Calls.send(transaction));
-            } catch (RpcException e) {
-                if (!e.isTemporary() || System.nanoTime() - deadline >= 0) {
-                    throw e;
-                }
-                Thread.sleep(POLL);
-            }
-        }
+        return BusyRetry.call(TIMEOUT, () -> node.call(Calls.send(transaction)));
     }
 
     private static void awaitBlock(RpcClient node, Hash txid)
@@ -183,13 +137,9 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
         String name = "time-cli " + String.join(" ", arguments);
         sandbox.context().terminal().printErr(name);
         ProcessBuilder command =
-                new ProcessBuilder(
-                                sandbox.context().requireCheckout().resolve("time-cli").toString())
+                sandbox.command("time-cli", arguments)
                         .redirectInput(input.toFile())
-                        .redirectOutput(file("output").toFile())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT);
-        command.command().addAll(List.of(arguments));
-        command.environment().putAll(sandbox.context().directories().asEnvironment());
+                        .redirectOutput(file("output").toFile());
         command.environment().put("TIME_WALLET", file("wallet").toString());
         command.environment().put("TIME_WALLET_PASSPHRASE", PASSPHRASE);
         long start = System.nanoTime();
@@ -212,6 +162,11 @@ record WalletRound(BenchSandbox sandbox, int coins, int addresses) {
             throw CommandException.failed("benchmark aborted: " + name + " failed");
         }
         return new Cost(Samples.secondsSince(start), peak);
+    }
+
+    /** Reads the output of the last {@code wallet balance}. */
+    private int coinsInBalance() throws IOException {
+        return JSON.readTree(file("output").toFile()).path("coins").asInt();
     }
 
     private Path file(String name) {

@@ -9,10 +9,15 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.local.ImageSource;
+import io.timecoin.timenet.local.LocalFunds;
+import io.timecoin.timenet.state.NetworkFolder;
+import io.timecoin.timenet.state.Networks;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Isolates a benchmark from the user's networks with its own directories and ports. The output of commands is kept out
@@ -52,6 +57,15 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
         return seconds("up", file.toString(), "--port-base", base);
     }
 
+    /** Returns the network that runs in this sandbox. */
+    public NetworkFolder network() {
+        return Networks.of(context).existing(Optional.empty());
+    }
+
+    public LocalFunds funds() {
+        return new LocalFunds(context, network());
+    }
+
     public void down() {
         TimenetCommand.commandLine(context).execute("down", "--data");
     }
@@ -68,13 +82,19 @@ public record BenchSandbox(CliContext context, Path folder) implements AutoClose
 
     /** Starts a command through the launcher, as a user would. */
     public Process start(String... arguments) throws IOException {
+        return command("timenet", arguments)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    /** Prepares a run of one of the checkout's launchers in this sandbox. */
+    public ProcessBuilder command(String launcher, String... arguments) {
         ProcessBuilder command =
-                new ProcessBuilder(context.requireCheckout().resolve("timenet").toString())
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                new ProcessBuilder(context.requireCheckout().resolve(launcher).toString())
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
         command.command().addAll(List.of(arguments));
         command.environment().putAll(context.directories().asEnvironment());
-        return command.start();
+        return command;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.timecoin.bench.harness;
 
+import io.timecoin.bench.metrics.NodeLogTimings;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.Poller;
 import io.timecoin.cli.context.CliContext;
@@ -15,6 +16,7 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.timenet.image.Image;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,12 +132,10 @@ public final class UnsupervisedNetwork implements AutoCloseable {
         return ports.p2p(0);
     }
 
-    /** Returns each node's log lines so far. */
-    public List<List<String>> logs() {
-        return IntStream.range(0, MASTERNODES)
-                .mapToObj(i -> StateFiles.readText(nodes.log(name(i))).orElse(""))
-                .map(text -> text.lines().toList())
-                .toList();
+    /** Reads the nodes' logs as they are now. */
+    public NodeLogTimings logs() {
+        return NodeLogTimings.read(
+                IntStream.range(0, MASTERNODES).mapToObj(i -> nodes.log(name(i))).toList());
     }
 
     @Override

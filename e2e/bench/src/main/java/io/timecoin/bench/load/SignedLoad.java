@@ -1,14 +1,26 @@
 package io.timecoin.bench.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
+import io.timecoin.api.Call;
 import io.timecoin.api.Calls;
 import io.timecoin.api.NodeAccess;
+import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.api.RpcSocket;
 import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
+import io.timecoin.node.chain.Address;
+import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.timenet.load.CoinSupply;
 import io.timecoin.timenet.load.Funds;
+import io.timecoin.timenet.load.GenesisFunds;
+import io.timecoin.timenet.load.LoadCoin;
+import io.timecoin.wallet.WalletException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +37,21 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Sends {@link SignedPayments} in batches to the nodes in turn, and resends those rejected as busy. */
+/**
+ * Signs payments ahead of the measurement, sends them in batches to the nodes in turn, and resends those rejected as busy.
+ * Each spends its own coin, so a rejection affects no other.
+ */
 public final class SignedLoad implements AutoCloseable {
+    private static final int OWNERS = 200;
+
+    /** Value of each coin in units of 10^-8 TIME. */
+    private static final long VALUE = 10_000_000;
+
     /** Payments in one JSON-RPC batch. */
     private static final int BATCH = 32;
 
@@ -41,7 +61,7 @@ public final class SignedLoad implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final List<RpcSocket> sockets = new ArrayList<>();
-    private final Queue<SignedPayments.Signed> unsent;
+    private final Queue<Signed> unsent;
     private final Set<Hash> accepted = ConcurrentHashMap.newKeySet();
     private final Map<Hash, Runnable> whenFinal = new ConcurrentHashMap<>();
     private volatile Optional<Throwable> lastFailure = Optional.empty();
@@ -54,8 +74,31 @@ public final class SignedLoad implements AutoCloseable {
      */
     public record Overload(List<Double> finalMillis, List<Double> busyMillis) {}
 
-    public SignedLoad(List<SignedPayments.Signed> payments) {
+    /** A payment, ready to be sent. */
+    private record Signed(Hash txid, Call<Hash> call) {}
+
+    private SignedLoad(List<Signed> payments) {
         this.unsent = new LinkedBlockingQueue<>(payments);
+    }
+
+    /** Creates the coins for this many payments, and signs the payments. */
+    public static SignedLoad sign(Funds funds, int count)
+            throws InterruptedException, RpcException, WalletException {
+        try (Funds.Hold _ = funds.lock();
+                RpcClient node = funds.client()) {
+            GenesisFunds treasury = GenesisFunds.of(funds.key(), node);
+            Hash chainId = treasury.genesis().hash();
+            NetworkType network = treasury.genesis().type();
+            List<LoadCoin> coins = new CoinSupply(treasury, VALUE).create(count, OWNERS);
+            IntFunction<Address> nextOwner =
+                    i -> coins.get((i + 1) % count).owner().address(network);
+            return new SignedLoad(
+                    IntStream.range(0, count)
+                            .parallel()
+                            .mapToObj(i -> coins.get(i).payTo(nextOwner.apply(i), chainId))
+                            .map(payment -> new Signed(payment.txid(), Calls.send(payment)))
+                            .toList());
+        }
     }
 
     public void connect(Funds funds) throws RpcException, InterruptedException {
@@ -116,7 +159,7 @@ public final class SignedLoad implements AutoCloseable {
                         times.add(1_000 * Samples.secondsSince(due));
                         answered.release();
                     };
-            List<SignedPayments.Signed> batch = nextBatch();
+            List<Signed> batch = nextBatch();
             batch.forEach(payment -> whenFinal.put(payment.txid(), () -> note.accept(finalMillis)));
             var _ =
                     send(
@@ -130,15 +173,14 @@ public final class SignedLoad implements AutoCloseable {
         return new Overload(List.copyOf(finalMillis), List.copyOf(busyMillis));
     }
 
-    private List<SignedPayments.Signed> nextBatch() {
+    private List<Signed> nextBatch() {
         return Stream.generate(unsent::remove).limit(BATCH).toList();
     }
 
     /** Completes when every payment is answered; exceptionally if any is rejected. */
-    private CompletableFuture<Void> send(
-            RpcSocket socket, List<SignedPayments.Signed> batch, Runnable busy) {
+    private CompletableFuture<Void> send(RpcSocket socket, List<Signed> batch, Runnable busy) {
         List<CompletableFuture<Hash>> answers =
-                socket.sendAll(batch.stream().map(SignedPayments.Signed::call).toList());
+                socket.sendAll(batch.stream().map(Signed::call).toList());
         return CompletableFuture.allOf(
                 IntStream.range(0, batch.size())
                         .mapToObj(i ->
@@ -148,8 +190,7 @@ public final class SignedLoad implements AutoCloseable {
                         .toArray(CompletableFuture<?>[]::new));
     }
 
-    private void answered(
-            SignedPayments.Signed payment, @Nullable Throwable failure, Runnable busy) {
+    private void answered(Signed payment, @Nullable Throwable failure, Runnable busy) {
         if (failure == null) {
             accepted.add(payment.txid());
         } else if (isBusy(failure)) {

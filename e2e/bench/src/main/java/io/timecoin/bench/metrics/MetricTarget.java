@@ -18,10 +18,6 @@ public record MetricTarget(@JsonProperty Bound bound, @JsonProperty double value
         Bound(String sign) {
             this.sign = sign;
         }
-
-        String sign() {
-            return sign;
-        }
     }
 
     public static MetricTarget atMost(double value) {
@@ -35,8 +31,8 @@ public record MetricTarget(@JsonProperty Bound bound, @JsonProperty double value
     /** Formats the target for display, such as {@code ≤ 15 s}. */
     String text(String unit) {
         return bound == Bound.NONE
-                ? bound.sign()
-                : "%s %s %s".formatted(bound.sign(), number(value), unit).strip();
+                ? bound.sign
+                : "%s %s %s".formatted(bound.sign, number(value), unit).strip();
     }
 
     private static String number(double value) {

@@ -1,5 +1,8 @@
 package io.timecoin.bench.metrics;
 
+import io.timecoin.cli.context.StateFiles;
+
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -7,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Extracts timings from node log lines of the form {@code <time> INFO <part> <event> key=value …}. */
@@ -20,6 +24,23 @@ public final class NodeLogTimings {
     /** Takes the log lines of each node. */
     public NodeLogTimings(List<List<String>> logs) {
         this.logs = logs;
+    }
+
+    /** Reads each node's log file as it is now. */
+    public static NodeLogTimings read(List<Path> files) {
+        return new NodeLogTimings(
+                files.stream()
+                        .map(file -> StateFiles.readText(file).orElse("").lines().toList())
+                        .toList());
+    }
+
+    /** Keeps only the lines that were logged after an earlier reading of the same files. */
+    public NodeLogTimings since(NodeLogTimings earlier) {
+        return new NodeLogTimings(
+                IntStream.range(0, logs.size())
+                        .mapToObj(i ->
+                                logs.get(i).subList(earlier.logs.get(i).size(), logs.get(i).size()))
+                        .toList());
     }
 
     /** Milliseconds from the start of each process until it accepted connections. */

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads a process's CPU time and memory usage from the operating system. */
 public final class ProcessStats {
@@ -14,6 +16,17 @@ public final class ProcessStats {
 
     public static Duration cpuTime(ProcessHandle handle) {
         return handle.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
+    /** Sleeps for a period, and returns each process's CPU usage in it, in percent of one core. */
+    public static List<Double> cpuPercent(List<ProcessHandle> processes, Duration period)
+            throws InterruptedException {
+        List<Duration> before = processes.stream().map(ProcessStats::cpuTime).toList();
+        Thread.sleep(period);
+        return IntStream.range(0, processes.size())
+                .mapToObj(i -> cpuTime(processes.get(i)).minus(before.get(i)))
+                .map(used -> 100.0 * used.toMillis() / period.toMillis())
+                .toList();
     }
 
     /** Returns the resident set size in megabytes; available only on Linux. */

@@ -1,24 +1,25 @@
 package io.timecoin.timenet.load;
 
 import io.timecoin.api.RpcException;
+
 import java.time.Duration;
 
 /** Retries a call while the node reports that it is busy, as on an overloaded machine or after a load test. */
-final class BusyRetry {
+public final class BusyRetry {
     /** Time for a test network's blocks to drain the mempool. */
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
     @FunctionalInterface
-    interface Attempt<T> {
+    public interface Attempt<T> {
         T call() throws RpcException, InterruptedException;
     }
 
     private BusyRetry() {}
 
     /** Fails at once unless the error is temporary, and with the last error after the timeout. */
-    static <T> T call(Duration timeout, Attempt<T> attempt)
+    public static <T> T call(Duration timeout, Attempt<T> attempt)
             throws RpcException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
