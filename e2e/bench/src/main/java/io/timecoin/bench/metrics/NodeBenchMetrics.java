@@ -14,8 +14,8 @@ public final class NodeBenchMetrics {
             new BenchMetric("resident memory after 100,000 blocks", "MB", atMost(120));
 
     public static final BenchMetric IDLE =
-            new BenchMetric(
-                    "CPU of an idle node at 10-minute blocks, of one core", "%", atMost(0.5));
+            new BenchMetric("CPU of an idle node at 10-minute blocks", "%", atMost(0.5))
+                    .withJsonName("CPU of an idle node at 10-minute blocks, of one core");
     public static final BenchMetric FLOOD =
             new BenchMetric("garbage sent to a masternode", "MB/s", none());
     public static final BenchMetric BASELINE_COMMIT =
@@ -23,7 +23,8 @@ public final class NodeBenchMetrics {
     public static final BenchMetric FLOODED_COMMIT =
             new BenchMetric("commit under the flood", "ms", none());
     public static final BenchMetric FLOOD_SLOWDOWN =
-            new BenchMetric("commits slower by", "%", atMost(20));
+            new BenchMetric("commit slowdown under the flood", "%", atMost(20))
+                    .withJsonName("commits slower by");
 
     /** The simulator's metrics, keyed by the names that it prints. */
     public static final Map<String, BenchMetric> SIMULATED =
@@ -43,7 +44,8 @@ public final class NodeBenchMetrics {
                     "missed.hundred",
                     new BenchMetric("slots missed by 100 masternodes", "", atMost(0)),
                     "speed.crowd",
-                    new BenchMetric("64 simulated nodes, of real time", "x", atLeast(20)));
+                    new BenchMetric("simulation speed with 64 nodes", "x", atLeast(20))
+                            .withJsonName("64 simulated nodes, of real time"));
 
     private NodeBenchMetrics() {}
 }

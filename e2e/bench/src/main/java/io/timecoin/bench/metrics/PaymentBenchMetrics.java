@@ -8,35 +8,50 @@ import static io.timecoin.bench.metrics.MetricTarget.none;
 /** Defines the metrics of the payment benchmark. */
 public final class PaymentBenchMetrics {
     public static final BenchMetric FINALITY_MEDIAN =
-            new BenchMetric("finality at the client at 100 a second, median", "ms", atMost(7));
+            new BenchMetric("finality at 100 payments/s, median", "ms", atMost(7))
+                    .withJsonName("finality at the client at 100 a second, median");
     public static final BenchMetric FINALITY_P99 =
-            new BenchMetric("finality at the client at 100 a second, 99 %", "ms", atMost(25));
+            new BenchMetric("finality at 100 payments/s, p99", "ms", atMost(25))
+                    .withJsonName("finality at the client at 100 a second, 99 %");
     public static final BenchMetric SUSTAINED =
-            new BenchMetric("final a second, as many as go", "/s", atLeast(1_500));
+            new BenchMetric("peak throughput", "/s", atLeast(1_500))
+                    .withJsonName("final a second, as many as go");
     public static final BenchMetric FINALITY_SPREAD =
-            new BenchMetric("finality at 100 a second, 99 % over median", TIMES, atMost(4));
+            new BenchMetric("finality at 100 payments/s, p99 / median", TIMES, atMost(4))
+                    .withJsonName("finality at 100 a second, 99 % over median");
     public static final BenchMetric OVERLOAD_FINAL =
-            new BenchMetric("finality at the client then, 99 %", "ms", atMost(2_000));
+            new BenchMetric("finality at 2x overload, p99", "ms", atMost(2_000))
+                    .withJsonName("finality at the client then, 99 %");
     public static final BenchMetric OVERLOAD_BUSY =
-            new BenchMetric("time to BUSY then, 99 %", "ms", atMost(2_000));
+            new BenchMetric("time to BUSY at 2x overload, p99", "ms", atMost(2_000))
+                    .withJsonName("time to BUSY then, 99 %");
     public static final BenchMetric OVERLOAD_REFUSED =
-            new BenchMetric("answered BUSY when offered twice as many", "%", none());
+            new BenchMetric("rejected as BUSY at 2x overload", "%", none())
+                    .withJsonName("answered BUSY when offered twice as many");
     public static final BenchMetric OVERLOAD_MISSED_SLOTS =
-            new BenchMetric("slots missed then", "", atMost(0));
+            new BenchMetric("slots missed at 2x overload", "", atMost(0))
+                    .withJsonName("slots missed then");
     public static final BenchMetric CHECKS =
-            new BenchMetric("signature checks of a node, of one core", "%", none());
+            new BenchMetric("CPU for signature checks", "%", none())
+                    .withJsonName("signature checks of a node, of one core");
     public static final BenchMetric CORE =
-            new BenchMetric("owner thread of a node without its checks", "%", none());
+            new BenchMetric("event loop time without signature checks", "%", none())
+                    .withJsonName("owner thread of a node without its checks");
     public static final BenchMetric DISK =
-            new BenchMetric("synced writes of a node, of the time", "%", none());
+            new BenchMetric("time in synced writes", "%", none())
+                    .withJsonName("synced writes of a node, of the time");
     public static final BenchMetric PARSING =
-            new BenchMetric("reading lines of peers, of one core", "%", none());
+            new BenchMetric("CPU for parsing peer messages", "%", none())
+                    .withJsonName("reading lines of peers, of one core");
     public static final BenchMetric CPU =
-            new BenchMetric("a node in all, of one core", "%", none());
+            new BenchMetric("total CPU of a node", "%", none())
+                    .withJsonName("a node in all, of one core");
     public static final BenchMetric GENERATOR =
-            new BenchMetric("the maker of the load, of one core", "%", none());
+            new BenchMetric("CPU of the load generator", "%", none())
+                    .withJsonName("the maker of the load, of one core");
     public static final BenchMetric BURST =
-            new BenchMetric("final of a burst of 10,000", "", atLeast(10_000));
+            new BenchMetric("payments finalized in a burst of 10,000", "", atLeast(10_000))
+                    .withJsonName("final of a burst of 10,000");
     public static final BenchMetric CONNECTIONS_LOST =
             new BenchMetric("connections lost in the burst", "", atMost(0));
     public static final BenchMetric LOST =
@@ -54,24 +69,32 @@ public final class PaymentBenchMetrics {
     public static final BenchMetric MEMORY_WITH_COINS =
             new BenchMetric("resident memory of a node with a million coins", "MB", atMost(180));
     public static final BenchMetric MEMORY_WHEN_IDLE =
-            new BenchMetric("the same when the node has come to rest", "MB", atMost(180));
+            new BenchMetric("idle memory with a million coins", "MB", atMost(180))
+                    .withJsonName("the same when the node has come to rest");
     public static final BenchMetric SNAPSHOT_EXPORT =
             new BenchMetric(
                     "snapshot of a million coins, export while the node runs", "s", atMost(20));
     public static final BenchMetric SNAPSHOT_VERIFY =
-            new BenchMetric("that snapshot verified", "s", none());
+            new BenchMetric("snapshot verification", "s", none())
+                    .withJsonName("that snapshot verified");
     public static final BenchMetric SNAPSHOT_IMPORT =
-            new BenchMetric("that snapshot imported", "s", atMost(20));
+            new BenchMetric("snapshot import", "s", atMost(20))
+                    .withJsonName("that snapshot imported");
     public static final BenchMetric SNAPSHOT =
-            new BenchMetric("that snapshot in all", "s", atMost(30));
+            new BenchMetric("snapshot export, verification and import", "s", atMost(30))
+                    .withJsonName("that snapshot in all");
     public static final BenchMetric BASELINE_RATE =
-            new BenchMetric("the peer: committed a second", "/s", none());
+            new BenchMetric("baseline throughput", "/s", none())
+                    .withJsonName("the peer: committed a second");
     public static final BenchMetric BASELINE_LATENCY =
-            new BenchMetric("the peer: from sending to commit at a low rate, median", "ms", none());
+            new BenchMetric("baseline latency at a low rate, median", "ms", none())
+                    .withJsonName("the peer: from sending to commit at a low rate, median");
     public static final BenchMetric RATE_RATIO =
-            new BenchMetric("final a second, of the peer's in the same round", TIMES, atLeast(1));
+            new BenchMetric("peak throughput / baseline", TIMES, atLeast(1))
+                    .withJsonName("final a second, of the peer's in the same round");
     public static final BenchMetric LATENCY_RATIO =
-            new BenchMetric("finality, median, of the peer's in the same round", TIMES, atMost(1));
+            new BenchMetric("median finality / baseline", TIMES, atMost(1))
+                    .withJsonName("finality, median, of the peer's in the same round");
 
     private PaymentBenchMetrics() {}
 }

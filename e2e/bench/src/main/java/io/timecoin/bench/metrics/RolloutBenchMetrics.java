@@ -14,11 +14,14 @@ public final class RolloutBenchMetrics {
     public static final BenchMetric OPERATOR_MEMORY =
             new BenchMetric("resident memory of the operator", "MB", atMost(200));
     public static final BenchMetric OPERATOR_CPU =
-            new BenchMetric("CPU of the operator at rest, of one core", "%", atMost(1));
+            new BenchMetric("CPU of the idle operator", "%", atMost(1))
+                    .withJsonName("CPU of the operator at rest, of one core");
     public static final BenchMetric OPERATOR_WRITES =
-            new BenchMetric("API writes at rest, a minute", "", atMost(0));
+            new BenchMetric("API writes per idle minute", "", atMost(0))
+                    .withJsonName("API writes at rest, a minute");
     public static final BenchMetric OPERATOR_HEIGHTS =
-            new BenchMetric("API writes of new heights, a minute", "", atMost(6));
+            new BenchMetric("status updates per idle minute", "", atMost(6))
+                    .withJsonName("API writes of new heights, a minute");
     public static final BenchMetric OPERATOR_START =
             new BenchMetric("operator start to ready", "s", atMost(3));
     public static final BenchMetric WAVES =
@@ -34,7 +37,8 @@ public final class RolloutBenchMetrics {
     public static final BenchMetric SINGLE_MISSED =
             new BenchMetric("larger network one by one: slots missed", "", atMost(0));
     public static final BenchMetric RATIO =
-            new BenchMetric("time in waves, of that one by one", "", atMost(1));
+            new BenchMetric("time in waves / time one by one", "", atMost(1))
+                    .withJsonName("time in waves, of that one by one");
     public static final BenchMetric PLANNER =
             new BenchMetric("plan for 1,000 masternodes", "ms", atMost(10));
 

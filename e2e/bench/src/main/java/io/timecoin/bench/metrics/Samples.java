@@ -1,10 +1,13 @@
 package io.timecoin.bench.metrics;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.StateFiles;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,6 +27,7 @@ public final class Samples {
      * @param values all samples, in the order in which they were taken
      */
     public record Result(
+            @JsonIgnore String title,
             @JsonProperty String measure,
             @JsonProperty double median,
             @JsonProperty double least,
@@ -35,7 +39,7 @@ public final class Samples {
         /** Returns the cells of a table row. */
         public List<String> row() {
             return List.of(
-                    measure,
+                    title,
                     "%s %s".formatted(number(median), unit).strip(),
                     number(least) + " to " + number(most),
                     target.text(unit),
@@ -71,6 +75,7 @@ public final class Samples {
                 .map(entry ->
                         new Result(
                                 entry.getKey().title(),
+                                entry.getKey().jsonName(),
                                 median(entry.getValue()),
                                 Collections.min(entry.getValue()),
                                 Collections.max(entry.getValue()),

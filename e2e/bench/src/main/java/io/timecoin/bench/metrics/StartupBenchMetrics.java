@@ -18,7 +18,8 @@ public final class StartupBenchMetrics {
     public static final BenchMetric MEMORY =
             new BenchMetric("resident memory of an idle node", "MB", atMost(100));
     public static final BenchMetric CPU =
-            new BenchMetric("CPU of a node, of one core", "%", atMost(3));
+            new BenchMetric("CPU of an idle node", "%", atMost(3))
+                    .withJsonName("CPU of a node, of one core");
     public static final BenchMetric COMMIT =
             new BenchMetric("commit of a block after its slot opens", "ms", atMost(50));
     public static final BenchMetric UPGRADE =

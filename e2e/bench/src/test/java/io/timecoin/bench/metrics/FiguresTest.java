@@ -2,9 +2,12 @@ package io.timecoin.bench.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.timecoin.cli.context.StateFiles;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class FiguresTest {
     private static final List<List<String>> LOGS =
@@ -58,5 +61,16 @@ class FiguresTest {
         assertThat(samples.results().getLast().row())
                 .containsExactly(
                         "slots missed by the upgrade", "0.0", "0.0 to 0.0", "≤ 0", "-", "1");
+    }
+
+    @Test
+    void theTableShowsTheLabelAndJsonKeepsTheReleasedName() {
+        Samples samples = new Samples();
+        samples.add(PaymentBenchMetrics.SUSTAINED, 1_800);
+
+        assertThat(samples.results().getFirst().row()).startsWith("peak throughput");
+        assertThat(StateFiles.toJson(samples.results()))
+                .contains("\"measure\" : \"final a second, as many as go\"")
+                .doesNotContain("peak throughput");
     }
 }
