@@ -10,7 +10,6 @@ import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,14 +8,12 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** Benchmarks a network's startup, idle cost and upgrade. */
 @Command(

@@ -8,7 +8,6 @@ import io.timecoin.bench.metrics.Samples;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.Image;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

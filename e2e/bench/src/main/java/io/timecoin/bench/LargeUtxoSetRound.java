@@ -16,7 +16,6 @@ import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.timenet.local.LocalFunds;
 import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.wallet.WalletException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

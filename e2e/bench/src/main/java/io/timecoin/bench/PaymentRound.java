@@ -19,7 +19,6 @@ import io.timecoin.timenet.local.LocalFunds;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
 import io.timecoin.wallet.WalletException;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;

@@ -12,7 +12,6 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.timenet.local.process.SupervisorProcess;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.timecoin.bench;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
@@ -22,7 +21,6 @@ import io.timecoin.timenet.load.LoadCoin;
 import io.timecoin.timenet.local.LocalFunds;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

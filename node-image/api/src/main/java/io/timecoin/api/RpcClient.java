@@ -1,10 +1,8 @@
 package io.timecoin.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
-
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpClient;

@@ -1,7 +1,6 @@
 package io.timecoin.api;
 
 import io.timecoin.node.chain.RuleSet;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

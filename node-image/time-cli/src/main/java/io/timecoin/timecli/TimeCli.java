@@ -7,7 +7,6 @@ import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.WalletException;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;

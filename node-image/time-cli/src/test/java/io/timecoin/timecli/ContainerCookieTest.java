@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcClient;
 import io.timecoin.cli.context.LocalNodes;
-
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Path;
 
 /** In a node's container, the node's cookie is used without an option, but only for loopback. */
 class ContainerCookieTest extends WithStubNode {

@@ -12,7 +12,6 @@ import io.timecoin.timenet.local.ImageSource;
 import io.timecoin.timenet.local.LocalFunds;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

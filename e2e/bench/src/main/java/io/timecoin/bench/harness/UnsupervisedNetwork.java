@@ -16,7 +16,6 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.timenet.image.Image;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.timecoin.bench.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.api.Call;
 import io.timecoin.api.Calls;
 import io.timecoin.api.NodeAccess;
@@ -18,9 +17,6 @@ import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.timenet.load.LoadCoin;
 import io.timecoin.wallet.WalletException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +37,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs payments ahead of the measurement, sends them in batches to the nodes in turn, and resends those rejected as busy.

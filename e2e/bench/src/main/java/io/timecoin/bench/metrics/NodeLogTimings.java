@@ -1,7 +1,6 @@
 package io.timecoin.bench.metrics;
 
 import io.timecoin.cli.context.StateFiles;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,12 +2,10 @@ package io.timecoin.bench.metrics;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Table;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.StateFiles;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -3,11 +3,9 @@ package io.timecoin.bench.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.cli.context.StateFiles;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class FiguresTest {
     private static final List<List<String>> LOGS =

@@ -4,7 +4,6 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
-
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

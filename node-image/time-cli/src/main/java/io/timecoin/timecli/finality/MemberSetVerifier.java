@@ -15,7 +15,6 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.MembershipChange;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,7 +2,6 @@ package io.timecoin.timecli.option;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.node.text.TextDecoder;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

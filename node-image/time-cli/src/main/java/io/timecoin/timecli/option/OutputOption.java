@@ -1,10 +1,8 @@
 package io.timecoin.timecli.option;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Terminal;
-
 import picocli.CommandLine.Option;
 
 /** Defines the option that selects the output format. */

@@ -6,13 +6,11 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.WalletFile;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Re-encrypts the wallet with a new passphrase. */
 @Command(

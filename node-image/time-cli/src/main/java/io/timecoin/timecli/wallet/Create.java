@@ -9,13 +9,11 @@ import io.timecoin.timecli.option.SavedResult;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.Wallet;
-
+import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-
-import java.nio.file.Path;
-import java.util.Optional;
 
 /** Creates a wallet and prints its recovery phrase. */
 @Command(name = "create", description = "Creates a wallet and shows its recovery phrase.")

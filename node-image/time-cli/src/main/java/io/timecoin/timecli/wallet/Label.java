@@ -8,7 +8,6 @@ import io.timecoin.node.chain.Address;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.WalletFile;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

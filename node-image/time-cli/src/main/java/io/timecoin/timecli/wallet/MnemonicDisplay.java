@@ -4,7 +4,6 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.WalletFile;
-
 import picocli.CommandLine.Command;
 
 /** Prints the recovery phrase. */

@@ -11,12 +11,10 @@ import io.timecoin.wallet.AddressScan;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletFile;
-
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-
-import java.io.IOException;
 
 /** Derives new receiving addresses. */
 @Command(

@@ -6,7 +6,6 @@ import io.timecoin.timecli.wallet.session.WalletOptions;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
-
 import java.io.IOException;
 import java.util.Arrays;
 

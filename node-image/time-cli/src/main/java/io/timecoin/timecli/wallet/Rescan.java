@@ -5,7 +5,6 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.option.NodeOptions;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -9,7 +9,6 @@ import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletFile;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -7,7 +7,6 @@ import io.timecoin.api.RpcException;
 import io.timecoin.api.WalletQueries;
 import io.timecoin.node.chain.Address;
 import io.timecoin.wallet.Coin;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,9 @@ public record NodeCoins(RpcClient node) {
             throws RpcException, InterruptedException {
         List<Unspent> all = new ArrayList<>();
         WalletQueries.readPages(
-                Calls.UNSPENT_PAGE, last -> page(owner, minConfirmations, last), all::add);
+                Calls.UNSPENT_PAGE,
+                (Optional<Unspent> last) -> page(owner, minConfirmations, last),
+                all::add);
         return all.stream()
                 .filter(Unspent::spendable)
                 .map(output -> new Coin(output.outpoint(), output.units(), output.owner()))

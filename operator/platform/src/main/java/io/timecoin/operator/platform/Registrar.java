@@ -21,7 +21,6 @@ import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Registration;
 import io.timecoin.wallet.Spending;
 import io.timecoin.wallet.WalletException;
-
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

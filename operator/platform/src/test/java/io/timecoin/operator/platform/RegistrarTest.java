@@ -20,11 +20,6 @@ import io.timecoin.wallet.Payment;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Registration;
 import io.timecoin.wallet.Spending;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,6 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class RegistrarTest {
     private static final Instant NOW = Instant.parse("2026-11-01T00:00:00Z");

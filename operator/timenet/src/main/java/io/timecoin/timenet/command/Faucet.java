@@ -14,15 +14,13 @@ import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet faucet}, which sends coins from a test network's funding key. */
 @Command(

@@ -1,7 +1,6 @@
 package io.timecoin.timenet.load;
 
 import io.timecoin.api.RpcException;
-
 import java.time.Duration;
 
 /** Retries a call while the node reports that it is busy, as on an overloaded machine or after a load test. */

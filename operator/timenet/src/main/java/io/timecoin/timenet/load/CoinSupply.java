@@ -10,7 +10,6 @@ import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
-
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;

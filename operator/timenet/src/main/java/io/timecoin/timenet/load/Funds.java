@@ -4,7 +4,6 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.cli.CommandException;
 import io.timecoin.wallet.OwnedKey;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

@@ -12,7 +12,6 @@ import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
-
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.timecoin.timecli.wallet.history;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Table;
@@ -17,15 +16,13 @@ import io.timecoin.wallet.AddressBook;
 import io.timecoin.wallet.Holdings;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Wallet;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Lists the wallet's incoming and outgoing payments. */
 @Command(

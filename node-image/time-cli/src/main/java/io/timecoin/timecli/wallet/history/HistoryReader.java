@@ -22,7 +22,6 @@ import io.timecoin.timecli.wallet.session.TimeRange;
 import io.timecoin.timecli.wallet.session.TransferReader;
 import io.timecoin.wallet.Holdings;
 import io.timecoin.wallet.PendingSpend;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

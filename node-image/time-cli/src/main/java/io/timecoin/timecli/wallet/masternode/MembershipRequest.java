@@ -2,7 +2,6 @@ package io.timecoin.timecli.wallet.masternode;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.api.Amounts;
 import io.timecoin.api.Calls;
 import io.timecoin.api.RpcException;
@@ -35,10 +34,6 @@ import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.Registration;
 import io.timecoin.wallet.SpendOutcome;
 import io.timecoin.wallet.Wallet;
-
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +44,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Holds the options and logic that the masternode commands share: funding and sending a membership record. */
 final class MembershipRequest {

@@ -4,7 +4,6 @@ import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.InputParser;
 import io.timecoin.node.chain.Address;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package io.timecoin.timecli.wallet.payment;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
@@ -14,14 +13,12 @@ import io.timecoin.node.chain.Fees;
 import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.WalletFile;
-
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-
-import java.util.Optional;
-import java.util.Set;
 
 /** Creates a payment link and its QR code. */
 @Command(

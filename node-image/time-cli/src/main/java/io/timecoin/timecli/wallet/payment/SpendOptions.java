@@ -1,19 +1,16 @@
 package io.timecoin.timecli.wallet.payment;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.api.Amounts;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.Terminal;
 import io.timecoin.timecli.option.JsonText;
 import io.timecoin.timecli.option.OutputOption;
-
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import picocli.CommandLine.Option;
 
 /** Defines the options that all spending commands share: timeout, fee limit, dry run and confirmation. */
 public final class SpendOptions {

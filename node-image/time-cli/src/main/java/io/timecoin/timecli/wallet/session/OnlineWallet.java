@@ -17,7 +17,6 @@ import io.timecoin.wallet.SpendOutcome;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
 import io.timecoin.wallet.WalletFile;
-
 import java.io.IOException;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -18,7 +18,6 @@ import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.DepositCursor;
 import io.timecoin.wallet.NodeException;
 import io.timecoin.wallet.WalletNode;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -60,7 +59,7 @@ public final class RpcWalletNode implements WalletNode, ChainHistory {
             for (List<Address> batch : batches(owners)) {
                 WalletQueries.readPages(
                         Calls.UNSPENT_PAGE,
-                        last -> {
+                        (Optional<Output> last) -> {
                             if (!outputs.isEmpty()) {
                                 progress.accept("listing coins: " + outputs.size() + " so far");
                             }

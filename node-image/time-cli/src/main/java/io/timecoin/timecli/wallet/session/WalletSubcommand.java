@@ -1,11 +1,9 @@
 package io.timecoin.timecli.wallet.session;
 
 import io.timecoin.cli.context.CliContext;
-
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-
-import java.util.concurrent.Callable;
 
 /** Base class of the commands that work on a wallet file. */
 @Command(mixinStandardHelpOptions = true)
