@@ -1,16 +1,27 @@
 package io.timecoin.console;
 
 import static io.timecoin.console.Asking.LOCAL;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
+import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,12 +37,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the console answers, and to whom. */
 class ConsoleTest {
@@ -185,11 +190,15 @@ class ConsoleTest {
                         assertThat(why).isEqualTo("gold-01 does not answer: connection refused"));
     }
 
-    /** Once every masternode that runs has answered: on a busy machine that can take longer than the console waits. */
-    private JsonNode pairs() throws IOException {
-        // The running console may have cached what it polled before the test changed the network.
+    /** The running console may have cached what it polled before the test changed the network. */
+    private void restartConsole() throws IOException {
         console.close();
         console = Console.start(network, 0, KEY, Clock.systemUTC());
+    }
+
+    /** Once every masternode that runs has answered: on a busy machine that can take longer than the console waits. */
+    private JsonNode pairs() throws IOException {
+        restartConsole();
         JsonNode pairs = Asking.ask(console, "GET /connections", LOCAL).json().path("pairs");
         while (pairs.toString().contains("no answer within")) {
             pairs = Asking.ask(console, "GET /connections", LOCAL).json().path("pairs");
@@ -203,7 +212,7 @@ class ConsoleTest {
 
         JsonNode verdict = Asking.ask(console, "GET /", LOCAL).json().path("verdict");
 
-        assertThat(verdict.path("level").asText()).isEqualTo("ill");
+        assertThat(verdict.path("level").asText()).isEqualTo("unavailable");
         assertThat(verdict.path("troubles").findValuesAsText("message"))
                 .containsExactly("no block since 12:00");
     }
@@ -224,11 +233,11 @@ class ConsoleTest {
     }
 
     @Test
-    void aNetworkWithoutTroublesIsWell() throws IOException {
+    void aNetworkWithoutUnhealthyConditionsIsHealthy() throws IOException {
         network.status = running("Degraded", "False", "no manual action is needed");
 
         assertThat(Asking.ask(console, "GET /", LOCAL).json().at("/verdict/level").asText())
-                .isEqualTo("well");
+                .isEqualTo("healthy");
     }
 
     @Test
@@ -262,8 +271,38 @@ class ConsoleTest {
                         "true", "false", "false", "false", "false", "false", "false", "true");
         assertThat(page.at("/gates/2/waitsFor").asText()).isEqualTo("gold-01 is not ready");
         assertThat(page.path("masternodes").findValuesAsText("state"))
-                .containsExactly("to come", "in work", "to come");
+                .containsExactly("pending", "rolling", "pending");
         assertThat(page.at("/masternodes/1/waitingFor").asText()).contains("gold-01 is not ready");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UPGRADING,              false, pending,   done",
+        "ROLLING_BACK,           false, done,      pending",
+        "FINAL_GATE_OF_ROLLBACK, false, done,      pending",
+        "ROLLED_BACK,            true,  unchanged, done"
+    })
+    void aRollbackIsDoneWithAMasternodeThatRunsTheOldRevision(
+            RolloutStep step, boolean ended, String withOld, String withNew) throws IOException {
+        RolloutStatus rollout =
+                RolloutStatus.builder("new", "time-node:2", step, Instant.EPOCH)
+                        .completedAt(ended ? Instant.EPOCH : null)
+                        .build();
+        network.status =
+                TimeNetworkStatus.builder()
+                        .rollout(rollout)
+                        .members(List.of(member("gold-00", "old"), member("gold-01", "new")))
+                        .build();
+        restartConsole();
+
+        JsonNode masternodes =
+                Asking.ask(console, "GET /rollout", LOCAL).json().path("masternodes");
+
+        assertThat(masternodes.findValuesAsText("state")).startsWith(withOld, withNew);
+    }
+
+    private static MemberStatus member(String name, String revision) {
+        return new MemberStatus(name, "gold", null, null, "1.0.0", revision, true, 7, 2, null, 7);
     }
 
     @Test
@@ -274,7 +313,7 @@ class ConsoleTest {
 
             network.status = running("Degraded", "False", "no manual action is needed");
 
-            assertThat(nextEvent(lines)).contains("\"level\":\"well\"");
+            assertThat(nextEvent(lines)).contains("\"level\":\"healthy\"");
         }
     }
 

@@ -4,6 +4,8 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
+
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,9 +48,10 @@ public record NetworkSnapshot(
         return network.getMetadata().getName();
     }
 
-    public TimeNetworkStatus status() {
-        return Objects.requireNonNullElseGet(
-                network.getStatus(), () -> TimeNetworkStatus.builder().build());
+    public HealthSummary health() {
+        return new HealthSummary(
+                Objects.requireNonNullElseGet(
+                        network.getStatus(), () -> TimeNetworkStatus.builder().build()));
     }
 
     /** Returns the responding masternode with the highest block. */

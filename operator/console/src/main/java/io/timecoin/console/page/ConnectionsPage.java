@@ -2,8 +2,10 @@ package io.timecoin.console.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.node.status.NodeStatus;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +33,7 @@ final class ConnectionsPage {
     }
 
     private ObjectNode json() {
-        ObjectNode json = OverviewPage.header(snapshot);
+        ObjectNode json = PageHeader.of(snapshot);
         ArrayNode names = json.putArray("masternodes");
         ArrayNode pairs = json.putArray("pairs");
         List<NetworkSnapshot.Node> nodes = snapshot.nodes();

@@ -1,51 +1,92 @@
 package io.timecoin.console.page;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.fabric8.kubernetes.api.model.Condition;
+import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
-import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import java.util.List;
+import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionStatus;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
- * Explains a network's most severe problem to users who do not know its conditions.
+ * Explains a network's health, or its most severe problem, to users who do not know its conditions.
  *
- * @param advice what to do about it
+ * @param advice what to do; empty if no action is needed
  */
 record Diagnosis(String sentence, String advice) {
-    /** Diagnoses a status from its unhealthy conditions. */
-    static Diagnosis of(TimeNetworkStatus status, List<Condition> troubles) {
-        Function<String, Optional<Condition>> trouble =
-                type -> troubles.stream().filter(one -> type.equals(one.getType())).findFirst();
-        return trouble.apply("BlocksAdvancing")
-                .map(blocks -> blocks(status, blocks))
-                .or(() -> trouble.apply("PaymentsFinal").map(_ -> payments()))
-                .or(() -> trouble.apply("Ready").map(_ -> unmanaged()))
-                .or(() ->
-                        trouble.apply("RolloutComplete")
-                                .flatMap(rollout -> rollout(status, rollout)))
-                .or(() -> trouble.apply("Degraded").flatMap(degraded -> down(status, degraded)))
-                .or(() -> trouble.apply("FaultTolerant").map(_ -> intolerant()))
-                .or(() -> trouble.apply("Seated").map(Diagnosis::unseated))
-                .orElseGet(() ->
-                        new Diagnosis(
-                                "Blocks and payments continue, but the network needs attention.",
-                                ""));
+    private static final Diagnosis PAYMENTS_STOPPED =
+            new Diagnosis(
+                    "Payments have stopped.",
+                    "Too few masternodes approve payments. Fix the reason that each of them gives below.");
+    private static final Diagnosis NOT_READY =
+            new Diagnosis(
+                    "The network is not ready.",
+                    "Fix the cause below. The operator then continues automatically.");
+    private static final Diagnosis NO_FAULT_TOLERANCE =
+            new Diagnosis(
+                    "Blocks and payments continue, but the chain tolerates no further faulty voter.",
+                    "Add a masternode, or endorse one of another owner.");
+    private static final Diagnosis OTHER =
+            new Diagnosis("Blocks and payments continue, but the network needs attention.", "");
+
+    static Diagnosis of(String network, HealthSummary health) {
+        return switch (health.level()) {
+            case HEALTHY ->
+                    new Diagnosis(
+                            "%s is healthy: it produces blocks and finalizes payments. %s"
+                                    .formatted(network, tolerance(health)),
+                            "");
+            case CHANGING -> new Diagnosis(network + change(health.phase()), "");
+            case DEGRADED, UNAVAILABLE -> worstProblem(health);
+        };
     }
 
-    private static Diagnosis blocks(TimeNetworkStatus status, Condition blocks) {
-        if ("Bootstrapping".equals(blocks.getReason())) {
+    private static String change(Phase phase) {
+        return switch (phase) {
+            case ROLLING_OUT -> " is being upgraded, and remains available.";
+            case ROLLING_BACK -> " is being rolled back, and remains available.";
+            case DELETING -> " is being removed.";
+            case HIBERNATING -> " is going into hibernation: its masternodes stop.";
+            case HIBERNATED -> " is hibernated: no masternode runs.";
+            case WAKING -> " is resuming from hibernation: its chain is catching up.";
+            case PENDING, BOOTSTRAPPING, RUNNING, DEGRADED, PAUSED -> " is starting.";
+        };
+    }
+
+    private static String tolerance(HealthSummary health) {
+        return switch (health.faultTolerance()) {
+            case 0 -> "The chain halts if one more masternode fails.";
+            case 1 -> "The chain can tolerate losing one masternode.";
+            default -> "The chain can tolerate losing " + health.faultTolerance() + " masternodes.";
+        };
+    }
+
+    private static Diagnosis worstProblem(HealthSummary health) {
+        return health.unhealthy(ConditionType.BLOCKS_ADVANCING)
+                .map(blocks -> blocks(health, blocks))
+                .or(() -> health.unhealthy(ConditionType.PAYMENTS_FINAL).map(_ -> PAYMENTS_STOPPED))
+                .or(() -> health.unhealthy(ConditionType.READY).map(_ -> NOT_READY))
+                .or(() -> failedRollout(health))
+                .or(() -> masternodesDown(health))
+                .or(() ->
+                        health.unhealthy(ConditionType.FAULT_TOLERANT).map(_ -> NO_FAULT_TOLERANCE))
+                .or(() -> health.unhealthy(ConditionType.SEATED).map(Diagnosis::unseated))
+                .orElse(OTHER);
+    }
+
+    private static Diagnosis blocks(HealthSummary health, Condition blocks) {
+        if (ConditionReason.BOOTSTRAPPING.matches(blocks)) {
             return new Diagnosis("Waiting for the first block.", "");
         }
-        if ("Unknown".equals(blocks.getStatus())) {
+        if (ConditionStatus.UNKNOWN.matches(blocks)) {
             return new Diagnosis(
                     "No masternode answers, so the state of the chain is unknown.",
                     "Check that the masternodes run and that the operator can reach their RPC ports.");
         }
-        int lacking = -HealthSummary.beyondQuorum(status);
+        int lacking = -health.beyondQuorum();
         return new Diagnosis(
                 "The chain has halted.",
                 lacking > 0
@@ -55,75 +96,38 @@ record Diagnosis(String sentence, String advice) {
                         : "A quorum is live but decides no block. Read the masternodes' logs, and check their clocks and disks.");
     }
 
-    private static Diagnosis payments() {
-        return new Diagnosis(
-                "Payments have stopped.",
-                "Too few masternodes approve payments. Fix the reason that each of them gives below.");
-    }
-
-    private static Diagnosis intolerant() {
-        return new Diagnosis(
-                "Blocks and payments continue, but the chain tolerates no further faulty voter.",
-                "Add a masternode, or endorse one of another owner.");
-    }
-
-    private static Diagnosis unseated(Condition seated) {
-        return new Diagnosis(
-                "Blocks and payments continue, but masternodes of this network have no vote.",
-                "EndorsementMissing".equals(seated.getReason())
-                        ? "Send the command below to the other owners. Standbys earn rewards meanwhile."
-                        : "Standbys earn rewards, and are seated automatically when their turn comes.");
-    }
-
-    private static Diagnosis unmanaged() {
-        return new Diagnosis(
-                "The network is not ready.",
-                "Fix the cause below. The operator then continues automatically.");
-    }
-
-    private static Optional<Diagnosis> rollout(TimeNetworkStatus status, Condition rollout) {
-        String image =
-                Optional.ofNullable(status.rollout())
-                        .map(RolloutStatus::image)
-                        .orElse("the new image");
-        if ("RolledBack".equals(rollout.getReason())) {
+    private static Optional<Diagnosis> failedRollout(HealthSummary health) {
+        Optional<Condition> incomplete = health.unhealthy(ConditionType.ROLLOUT_COMPLETE);
+        String image = health.rollout().map(RolloutStatus::image).orElse("the new image");
+        if (incomplete.filter(ConditionReason.ROLLED_BACK::matches).isPresent()) {
             return Optional.of(
                     new Diagnosis(
                             "The rollout of %s failed and was rolled back.".formatted(image),
                             "Blocks and payments continue. Revert the change to the spec, or roll out a fixed image."));
         }
-        return Optional.ofNullable(status.rollout())
-                .filter(ended ->
-                        ended.step() == RolloutStep.FAILED || ended.step() == RolloutStep.PAUSED)
+        return incomplete
+                .flatMap(_ -> health.rollout().map(RolloutStatus::step))
+                .filter(step -> step == RolloutStep.FAILED || step == RolloutStep.PAUSED)
                 .map(_ ->
                         new Diagnosis(
                                 "The rollout of %s failed.".formatted(image),
                                 "Roll back, or change the spec to a fixed image. No other masternode is replaced until then."));
     }
 
-    private static Optional<Diagnosis> down(TimeNetworkStatus status, Condition degraded) {
-        return Optional.of(
+    private static Optional<Diagnosis> masternodesDown(HealthSummary health) {
+        return health.unhealthy(ConditionType.DEGRADED)
+                .filter(ConditionReason.MASTERNODES_DOWN::matches)
+                .map(_ ->
                         new Diagnosis(
                                 "Blocks and payments continue, but masternodes are down.",
-                                "Bring them back. " + HealthSummary.describeTolerance(status)))
-                .filter(_ -> "MasternodesDown".equals(degraded.getReason()));
+                                "Bring them back. " + tolerance(health)));
     }
 
-    /** Returns a heading for an unhealthy condition, whose type alone would read as the opposite. */
-    static String title(Condition trouble) {
-        return switch (trouble.getType()) {
-            case "Ready" -> "Not ready";
-            case "BlocksAdvancing" -> "No new blocks";
-            case "PaymentsFinal" -> "No final payments";
-            case "HandshakesHealthy" -> "Connection problems";
-            case "VersionsMatch" -> "Versions not confirmed equal";
-            case "RolloutComplete" -> "Rollout incomplete";
-            case "Scaled" -> "Scaling incomplete";
-            case "Seated" -> "No seat";
-            case "FaultTolerant" -> "No fault tolerance";
-            case "Degraded" -> "Degraded";
-            case "BackedUp" -> "No current backup";
-            default -> requireNonNullElse(trouble.getReason(), trouble.getType());
-        };
+    private static Diagnosis unseated(Condition seated) {
+        return new Diagnosis(
+                "Blocks and payments continue, but masternodes of this network have no vote.",
+                ConditionReason.ENDORSEMENT_MISSING.matches(seated)
+                        ? "Send the command below to the other owners. Standbys earn rewards meanwhile."
+                        : "Standbys earn rewards, and are seated automatically when their turn comes.");
     }
 }

@@ -1,13 +1,17 @@
 package io.timecoin.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.console.network.NetworkSnapshot;
-import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.SeatsStatus;
+import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
+import io.timecoin.operator.platform.health.HealthSummary;
+
 import java.util.Optional;
 
 /** Builds the start page, which shows the network's health, masternodes and recent blocks. */
@@ -15,10 +19,12 @@ final class OverviewPage {
     private OverviewPage() {}
 
     static ObjectNode of(NetworkSnapshot snapshot) {
-        ObjectNode json = header(snapshot);
-        json.put("spare", HealthSummary.faultTolerance(snapshot.status()));
+        ObjectNode json = PageHeader.of(snapshot);
+        json.put("spare", snapshot.health().faultTolerance());
         json.put("approving", approving(snapshot));
         json.set("masternodes", masternodes(snapshot));
+        ObjectNode standbys = json.putObject("standbysWaitFor");
+        snapshot.health().chain().ifPresent(chain -> addStandbys(standbys, chain));
         ArrayNode blocks = json.putArray("blocks");
         snapshot.highestNode().flatMap(NetworkSnapshot.Node::status).stream()
                 .flatMap(status -> status.chain().recent().stream())
@@ -27,14 +33,13 @@ final class OverviewPage {
         return json;
     }
 
-    /** Builds the fields that all live pages share: the network's name, health, spec and status. */
-    static ObjectNode header(NetworkSnapshot snapshot) {
-        JsonNode whole = TimeNetworkCodec.toTree(snapshot.network());
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("network", snapshot.name());
-        json.set("verdict", HealthSummary.of(snapshot).json());
-        json.set("spec", whole.path("spec"));
-        json.set("status", whole.path("status"));
-        return json;
+    private static void addStandbys(ObjectNode json, ChainStatus chain) {
+        SeatsStatus seats = chain.seats();
+        if (seats != null) {
+            for (StandbyStatus standby : seats.waiting()) {
+                json.put(standby.nodeId(), HealthSummary.waitsFor(standby, seats, chain.quorum()));
+            }
+        }
     }
 
     /** Counts the masternodes that approve payments. */

@@ -1,6 +1,7 @@
 package io.timecoin.console.page;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.console.chart.SampleHistory;
@@ -12,6 +13,7 @@ import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.SnapshotCache;
 import io.timecoin.console.network.WatchedNetwork;
+
 import java.io.IOException;
 import java.util.Optional;
 
@@ -27,8 +29,7 @@ public record Pages(WatchedNetwork network, SnapshotCache snapshots, SampleHisto
             case "" -> ConsoleResponse.of(OverviewPage.of(snapshot));
             case "connections" -> ConsoleResponse.of(ConnectionsPage.of(snapshot));
             case "rollout" -> ConsoleResponse.of(RolloutPage.of(snapshot));
-            case "charts" ->
-                    ConsoleResponse.of(OverviewPage.header(snapshot).setAll(history.json()));
+            case "charts" -> ConsoleResponse.of(PageHeader.of(snapshot).setAll(history.json()));
             default -> explore(question, snapshot);
         };
     }

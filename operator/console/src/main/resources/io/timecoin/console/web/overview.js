@@ -49,30 +49,21 @@ function list(masternodes) {
     <details><summary>All ${masternodes.length}</summary>${table(masternodes)}</details>`;
 }
 
-function waitsFor(one, {seats, quorum}) {
-  if (one.unseated) return "an hour at the head";
-  const others = quorum - seats.held;
-  const missing = [
-    ...(seats.held > 0 && !one.endorsed ? ["this network"] : []),
-    ...(others > 0 ? [`${others} of the other owners' voters`] : [])];
-  return missing.length === 0 ? "a seat" : `endorsement by ${missing.join(" and ")}`;
-}
-
-const standbyRows = chain => chain.seats.waiting.map(one => html`
+const standbyRows = (chain, waitsFor) => chain.seats.waiting.map(one => html`
   <tr>
     <th scope="row">${one.here ? masternodeLink(one.name) : one.name}</th>
     <td>${one.here ? "this network" : "another owner"}</td>
-    <td>${waitsFor(one, chain)}</td>
+    <td>${waitsFor[one.nodeId]}</td>
     <td><span class="hash">${one.nodeId}</span></td>
   </tr>`);
 
 /** Registered masternodes without a vote, of all owners. */
-const standbys = chain => !chain?.seats?.waiting ? "" : html`
+const standbys = (chain, waitsFor) => !chain?.seats?.waiting ? "" : html`
   <section id="standbys">
     <h2>${count(chain.seats.standbys, "standby")}</h2>
     <div class="wide"><table>
       <thead><tr><th scope="col">Name</th><th scope="col">Owner</th><th scope="col">Waits for</th><th scope="col">Node ID</th></tr></thead>
-      <tbody>${standbyRows(chain)}</tbody>
+      <tbody>${standbyRows(chain, waitsFor)}</tbody>
     </table></div>
     ${chain.seats.held > 0 && chain.seats.waiting.some(one => !one.endorsed) ? html`<p>To give a vote to a standby whose owner you
       trust, run <code>timenet endorse NODE_ID</code> or add its node ID to <code>spec.endorse</code>.</p>` : ""}
@@ -89,4 +80,4 @@ export const view = page => html`
     <h2>${count(page.masternodes.length, "masternode")}</h2>
     ${list(page.masternodes)}
   </section>
-  ${standbys(page.status.chain)}`;
+  ${standbys(page.status.chain, page.standbysWaitFor)}`;

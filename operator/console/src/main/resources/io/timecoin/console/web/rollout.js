@@ -62,7 +62,7 @@ const gates = list => html`
     <li class=${gate.holds ? "holds" : gate.waitsFor ? "waits" : "open"}>
       <b>${gate.name}</b> ${gate.holds ? "holds" : gate.waitsFor || "not measured yet"}</li>`)}</ol>`;
 
-const STATES = {"done": "good", "in work": "busy", "to come": "idle", "as before": "idle"};
+const STATES = {done: "good", rolling: "busy", pending: "idle", unchanged: "idle"};
 
 const masternode = one => html`
   <li class="node ${STATES[one.state]} ${one.failure ? "failed" : ""}">

@@ -9,17 +9,19 @@ import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.SharedChain;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.Progress;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Deregisters a network's masternodes from a shared chain before their data is deleted. It sets {@code
@@ -28,10 +30,6 @@ import java.util.Set;
 record Deregistration(NetworkClient network, Terminal terminal, InstantSource clock) {
 
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final String COLLATERAL_MISSING = "CollateralMissing";
-
-    /** Reasons of the {@code Scaled} condition that need manual action. */
-    private static final Set<String> REFUSALS = Set.of("LeaveRefused", COLLATERAL_MISSING);
 
     /**
      * Waits until no other owner depends on this network's masternodes.
@@ -43,10 +41,7 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
         if (!isNeeded(before, network.status())) {
             return;
         }
-        Optional<String> abandoned = network.unmanagedReason();
-        if (abandoned.isPresent()) {
-            throw refusal(abandoned.get());
-        }
+        requireManaged();
         setDeregistered(true);
         if (!network.desired().getSpec().deregistered()) {
             throw refusal("the cluster's operator does not know spec.deregistered; upgrade it");
@@ -66,7 +61,10 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
         SharedChain chain = new SharedChain(desired.getSpec(), Optional.ofNullable(status.chain()));
         boolean isChanging =
                 step(status).filter(step -> step != ScalingStep.SYNCING).isPresent()
-                        && scaled(status).filter(one -> is(one, COLLATERAL_MISSING)).isEmpty();
+                        && ConditionType.SCALED
+                                .findIn(status)
+                                .filter(ConditionReason.COLLATERAL_MISSING::matches)
+                                .isEmpty();
         return chain.isShared() && (chain.hasRegistered() || isChanging);
     }
 
@@ -78,8 +76,9 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
         while (true) {
             TimeNetwork desired = network.desired();
             TimeNetworkStatus status = network.status();
-            Optional<Condition> scaled = scaled(status).filter(_ -> isCurrent(status, desired));
-            if (scaled.filter(one -> is(one, "Deregistered")).isPresent()) {
+            Optional<Condition> scaled =
+                    ConditionType.SCALED.findIn(status).filter(_ -> isCurrent(status, desired));
+            if (scaled.filter(ConditionReason.DEREGISTERED::matches).isPresent()) {
                 return;
             }
             if (!desired.getSpec().deregistered()) {
@@ -89,14 +88,11 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
             }
             hasBegun |= step(status).filter(ScalingStep.REMOVING::equals).isPresent();
             String state = scaled.map(Condition::getMessage).orElse("waiting for a new status");
-            if (!hasBegun && scaled.filter(one -> REFUSALS.contains(one.getReason())).isPresent()) {
+            if (!hasBegun && scaled.filter(Deregistration::needsManualAction).isPresent()) {
                 setDeregistered(false);
                 throw refusal(state);
             }
-            Optional<String> abandoned = network.unmanagedReason();
-            if (abandoned.isPresent()) {
-                throw refusal(abandoned.get());
-            }
+            requireManaged();
             deadline = limit.extendDeadline(deadline, status);
             if (clock.instant().isAfter(deadline)) {
                 throw new CommandException(
@@ -106,6 +102,18 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
             }
             progress.show(state);
             Thread.sleep(POLL);
+        }
+    }
+
+    private static boolean needsManualAction(Condition scaled) {
+        return ConditionReason.LEAVE_REFUSED.matches(scaled)
+                || ConditionReason.COLLATERAL_MISSING.matches(scaled);
+    }
+
+    private void requireManaged() {
+        Optional<String> unmanaged = network.unmanagedReason();
+        if (unmanaged.isPresent()) {
+            throw refusal(unmanaged.get());
         }
     }
 
@@ -125,13 +133,5 @@ record Deregistration(NetworkClient network, Terminal terminal, InstantSource cl
 
     private static Optional<ScalingStep> step(TimeNetworkStatus status) {
         return Optional.ofNullable(status.scaling()).map(ScalingStatus::step);
-    }
-
-    private static Optional<Condition> scaled(TimeNetworkStatus status) {
-        return status.conditions().stream().filter(one -> one.getType().equals("Scaled")).findAny();
-    }
-
-    private static boolean is(Condition condition, String reason) {
-        return condition.getReason().equals(reason);
     }
 }

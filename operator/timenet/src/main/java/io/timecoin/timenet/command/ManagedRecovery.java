@@ -10,6 +10,7 @@ import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.operator.platform.Masternodes;
+import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.timenet.command.watch.NetworkWait;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
@@ -17,6 +18,7 @@ import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.RunningNodes;
 import io.timecoin.timenet.recovery.RecoveryTarget;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,22 +76,19 @@ record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limi
 
     private TimeNetwork without(Map<NodeId, String> lost) {
         TimeNetwork desired = network.desired();
-        List<MemberStatus> members = network.status().members();
+        HealthSummary health = new HealthSummary(network.status());
         return new ManifestLoader()
                 .withLost(
                         desired,
                         Masternodes.of(desired.getSpec()).stream()
                                 .map(Masternodes.Desired::name)
-                                .filter(name -> isAmong(name, members, lost))
+                                .filter(name -> isAmong(name, health, lost))
                                 .toList());
     }
 
     /** Other owners may use the same names, so a name is matched only if the node's key and ID are gone. */
-    private static boolean isAmong(
-            String name, List<MemberStatus> members, Map<NodeId, String> lost) {
-        return members.stream()
-                .filter(member -> member.pod().equals(name))
-                .findFirst()
+    private static boolean isAmong(String name, HealthSummary health, Map<NodeId, String> lost) {
+        return health.member(name)
                 .map(MemberStatus::nodeId)
                 .map(id -> lost.containsKey(NodeId.fromHex(id)))
                 .orElseGet(() -> lost.containsValue(name));

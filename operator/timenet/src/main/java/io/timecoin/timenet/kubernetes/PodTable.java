@@ -5,15 +5,16 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.status.MemberState;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.Masternodes;
+import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.rollout.status.MemberStates;
 import io.timecoin.timenet.output.ResourceText;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -28,10 +29,8 @@ record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
     }
 
     private List<String> row(Masternodes.Desired masternode) {
-        Optional<MemberStatus> member =
-                status.members().stream()
-                        .filter(seen -> seen.pod().equals(masternode.name()))
-                        .findFirst();
+        HealthSummary health = new HealthSummary(status);
+        Optional<MemberStatus> member = health.member(masternode.name());
         Optional<Pod> pod =
                 pods.stream()
                         .filter(found ->
@@ -44,30 +43,18 @@ record PodTable(TimeNetwork network, TimeNetworkStatus status, List<Pod> pods) {
                 ResourceText.of(masternode.pool().tier()),
                 member.map(MemberStatus::version).orElse("-"),
                 pod.map(found -> found.getSpec().getNodeName()).orElse("-"),
-                pod.map(found -> state(found, whileUnready(member))).orElse("no Pod"),
+                pod.map(found -> state(found, health.unreadyState(masternode.name())))
+                        .orElse("no Pod"),
                 member.map(seen -> Long.toString(seen.height())).orElse("-"),
                 member.map(seen -> Integer.toString(seen.peers())).orElse("-"),
                 member.map(seen -> Long.toString(seen.lastSigned())).orElse("-"));
-    }
-
-    /** Returns the state to show for a running but unready container; the operator's status may lag the kubelet. */
-    private static String whileUnready(Optional<MemberStatus> member) {
-        return MemberStates.describe(
-                member.map(MemberStatus::state)
-                        .filter(state -> state != MemberState.READY)
-                        .orElse(MemberState.NOT_READY));
     }
 
     private static String state(Pod pod, String whileUnready) {
         if (pod.getMetadata().getDeletionTimestamp() != null) {
             return "stopping";
         }
-        boolean ready =
-                pod.getStatus().getConditions().stream()
-                        .anyMatch(condition ->
-                                "Ready".equals(condition.getType())
-                                        && "True".equals(condition.getStatus()));
-        return ready
+        return Readiness.isPodReady(pod)
                 ? "ready"
                 : pod.getStatus().getContainerStatuses().stream()
                         .findFirst()

@@ -12,12 +12,14 @@ import io.timecoin.console.network.WatchedNetwork;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.PreviousImage;
+import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.local.state.DesiredState;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -80,8 +82,8 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
     }
 
     private String promotion() {
-        return Optional.ofNullable(network.status().rollout())
-                .filter(rollout -> Promotions.hold(rollout).isPresent())
+        return new HealthSummary(network.status())
+                .heldRollout()
                 .map(Promotions::valueFor)
                 .orElseThrow(() -> CommandException.notFound(Promotions.NOTHING_HELD));
     }

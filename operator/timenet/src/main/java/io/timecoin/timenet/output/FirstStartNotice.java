@@ -3,7 +3,9 @@ package io.timecoin.timenet.output;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,7 +24,10 @@ public final class FirstStartNotice {
         ChainStatus chain = status.chain();
         Instant head = chain == null ? null : chain.lastBlockTime();
         boolean isNew = status.stable() == null && spec.chain().join() == null;
-        if (chain == null || head == null || !isNew || !takesPayments(status)) {
+        if (chain == null
+                || head == null
+                || !isNew
+                || !ConditionType.PAYMENTS_FINAL.isTrueIn(status)) {
             return Optional.empty();
         }
         Instant due = head.plus(spec.chain().blockInterval().duration());
@@ -38,11 +43,5 @@ public final class FirstStartNotice {
                                         MessageText.count(
                                                 spec.rollout().gates().blocks().minAdvance(),
                                                 "block")));
-    }
-
-    private static boolean takesPayments(TimeNetworkStatus status) {
-        return status.conditions().stream()
-                .anyMatch(one ->
-                        one.getType().equals("PaymentsFinal") && one.getStatus().equals("True"));
     }
 }

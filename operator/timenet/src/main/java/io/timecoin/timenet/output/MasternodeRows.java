@@ -7,12 +7,10 @@ import static java.util.stream.Collectors.joining;
 import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
-import io.timecoin.crds.v1alpha1.status.MemberState;
 import io.timecoin.crds.v1alpha1.status.MemberStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStatus;
-import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.status.MemberStates;
+import io.timecoin.operator.platform.health.HealthSummary;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,9 +24,6 @@ import java.util.stream.IntStream;
 record MasternodeRows(TimeNetworkStatus status) {
     private static final List<String> HEADER =
             List.of("NODE", "VERSION", "STATE", "HEIGHT", "SIGNED", "PEERS");
-
-    private static final String ROLLING = "rolling";
-    private static final String NOT_READY = "not ready";
 
     /** Returns the rows that fit; if some do not, upgrading and unready masternodes come first. */
     List<String> lines(int room, int columns) {
@@ -76,7 +71,7 @@ record MasternodeRows(TimeNetworkStatus status) {
     }
 
     private boolean isNotable(MemberStatus one) {
-        return ROLLING.equals(state(one))
+        return HealthSummary.Progress.ROLLING.text().equals(state(one))
                 || (!one.ready() && !status.hibernated().contains(one.pod()));
     }
 
@@ -84,26 +79,13 @@ record MasternodeRows(TimeNetworkStatus status) {
         if (status.hibernated().contains(one.pod())) {
             return "hibernated";
         }
-        Optional<RolloutStatus> rollout =
-                Optional.ofNullable(status.rollout()).filter(NetworkScreen::isInProgress);
-        if (rollout.filter(known -> known.upgrading().contains(one.pod())).isPresent()) {
-            return ROLLING;
+        HealthSummary health = new HealthSummary(status);
+        Optional<HealthSummary.Progress> progress =
+                health.activeRollout().map(rollout -> health.progress(one.pod(), rollout));
+        if (one.ready() || progress.equals(Optional.of(HealthSummary.Progress.ROLLING))) {
+            return progress.map(HealthSummary.Progress::text).orElse("ready");
         }
-        if (!one.ready()) {
-            return Optional.ofNullable(one.state())
-                    .filter(state -> state != MemberState.READY)
-                    .map(MemberStates::describe)
-                    .orElse(NOT_READY);
-        }
-        return rollout.map(known -> isDone(one, known) ? "done" : "pending").orElse("ready");
-    }
-
-    /** During a rollback, a masternode is done once it no longer has the rollout's revision. */
-    private static boolean isDone(MemberStatus one, RolloutStatus rollout) {
-        boolean back =
-                rollout.step() == RolloutStep.ROLLING_BACK
-                        || rollout.step() == RolloutStep.FINAL_GATE_OF_ROLLBACK;
-        return rollout.revision().equals(one.revision()) != back;
+        return health.unreadyState(one.pod());
     }
 
     private List<String> withMatrix(List<String> table, int columns) {

@@ -4,8 +4,11 @@ import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,31 +22,32 @@ import java.util.Optional;
 public record NetworkReport(
         String name, String displayState, TimeNetworkStatus status, Table masternodes) {
     public List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        lines.add(summary());
-        lines.add("");
-        lines.addAll(masternodes.lines());
-        List<String> troubles = StatusLines.unhealthyConditions(status);
-        if (!troubles.isEmpty()) {
-            lines.add("");
-            lines.addAll(troubles);
-        }
-        Optional.ofNullable(status.chain()).ifPresent(chain -> lines.addAll(others(chain)));
-        Optional.ofNullable(status.chain()).ifPresent(chain -> lines.addAll(standbys(chain)));
-        Optional.ofNullable(status.chain())
-                .map(ChainStatus::rules)
-                .ifPresent(rules -> lines.addAll(List.of("", rules(rules))));
-        Optional.ofNullable(status.chain())
-                .map(ChainStatus::join)
-                .ifPresent(line ->
-                        lines.addAll(List.of("", "others can join with: timenet join " + line)));
+        HealthSummary health = new HealthSummary(status);
+        List<String> lines = new ArrayList<>(List.of(summary(health)));
+        addSection(lines, masternodes.lines());
+        addSection(lines, StatusLines.unhealthyConditions(status));
+        health.chain().ifPresent(chain -> addChain(lines, chain));
         return List.copyOf(lines);
     }
 
-    private static List<String> standbys(ChainStatus chain) {
-        return chain.seats() == null
-                ? List.of()
-                : new SeatReport(chain.seats(), chain.quorum()).lines();
+    private static void addChain(List<String> lines, ChainStatus chain) {
+        addSection(lines, others(chain));
+        if (chain.seats() != null) {
+            lines.addAll(new SeatReport(chain.seats(), chain.quorum()).lines());
+        }
+        if (chain.rules() != null) {
+            addSection(lines, List.of(rules(chain.rules())));
+        }
+        if (chain.join() != null) {
+            addSection(lines, List.of("others can join with: timenet join " + chain.join()));
+        }
+    }
+
+    private static void addSection(List<String> lines, List<String> section) {
+        if (!section.isEmpty()) {
+            lines.add("");
+            lines.addAll(section);
+        }
     }
 
     private static String rules(RulesStatus rules) {
@@ -68,13 +72,9 @@ public record NetworkReport(
                                         Optional.ofNullable(one.version()).orElse("-"),
                                         state(one)))
                         .toList();
-        if (others.isEmpty()) {
-            return List.of();
-        }
-        List<String> lines = new ArrayList<>();
-        lines.add("");
-        lines.addAll(new Table(List.of("EXTERNAL", "NODE ID", "VERSION", "STATE"), others).lines());
-        return lines;
+        return others.isEmpty()
+                ? List.of()
+                : new Table(List.of("EXTERNAL", "NODE ID", "VERSION", "STATE"), others).lines();
     }
 
     private static String state(ChainMemberStatus masternode) {
@@ -86,18 +86,18 @@ public record NetworkReport(
         return masternode.outdated() ? live + ", not upgraded yet" : live;
     }
 
-    private String summary() {
+    private String summary(HealthSummary health) {
         List<String> parts = new ArrayList<>();
         parts.add(name);
         parts.add(displayState);
         parts.add("version " + Optional.ofNullable(status.version()).orElse("-"));
-        Optional.ofNullable(status.chain()).ifPresent(chain -> parts.addAll(chain(chain)));
+        health.chain().ifPresent(chain -> parts.addAll(chain(chain)));
         Optional.ofNullable(status.connections())
                 .map(ConnectionCounts::summary)
                 .ifPresent(summary -> parts.add("connections " + summary));
-        Optional.ofNullable(status.rollout())
-                .filter(rollout -> rollout.completedAt() == null && rollout.summary() != null)
-                .ifPresent(rollout -> parts.add("rollout " + rollout.summary()));
+        health.activeRollout()
+                .map(RolloutStatus::summary)
+                .ifPresent(summary -> parts.add("rollout " + summary));
         return String.join("  ", parts);
     }
 

@@ -1,14 +1,15 @@
 package io.timecoin.timenet.output;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.cli.Screen;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.status.UnhealthyConditions;
+import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,13 +35,18 @@ public record NetworkScreen(
 
     /** Returns the lines that fit on the screen; masternodes that do not fit are summarized as counts. */
     public List<String> lines(Screen.Size size, boolean colours) {
+        HealthSummary health = new HealthSummary(status);
         Page page = new Page(size.columns(), colours);
         page.add(BOLD, name, displayState + versions());
-        Optional.ofNullable(status.chain()).ifPresent(chain -> page.add("", "blocks", of(chain)));
+        health.chain().ifPresent(chain -> page.add("", "blocks", of(chain)));
         Optional.ofNullable(status.connections())
                 .ifPresent(counts -> page.add("", "connected", of(counts)));
-        Optional.ofNullable(status.rollout()).ifPresent(rollout -> rollout(rollout, page));
-        unhealthyConditions().forEach(one -> page.add(YELLOW, one.getType(), one.getMessage()));
+        health.rollout().ifPresent(rollout -> rollout(rollout, page));
+        // A rollout in progress has its own section.
+        boolean rolling = health.activeRollout().isPresent();
+        health.unhealthy().stream()
+                .filter(one -> !rolling || !ConditionType.ROLLOUT_COMPLETE.matches(one))
+                .forEach(one -> page.add(YELLOW, one.getType(), one.getMessage()));
         if (!status.members().isEmpty()) {
             page.lines.add("");
             new MasternodeRows(status)
@@ -82,7 +88,7 @@ public record NetworkScreen(
                         .distinct()
                         .collect(Collectors.joining(" to "));
         String summary = Optional.ofNullable(rollout.summary()).orElse("begins");
-        if (!isInProgress(rollout)) {
+        if (rollout.completedAt() != null) {
             page.add("", "rollout", image + ", " + summary);
             return;
         }
@@ -110,21 +116,6 @@ public record NetworkScreen(
                         .formatted(passed.size(), all.size(), String.join(", ", passed));
     }
 
-    static boolean isInProgress(RolloutStatus rollout) {
-        return rollout.completedAt() == null;
-    }
-
-    /** Omits {@code RolloutComplete} during a rollout, which has its own section. */
-    private List<Condition> unhealthyConditions() {
-        boolean rolling =
-                Optional.ofNullable(status.rollout())
-                        .filter(NetworkScreen::isInProgress)
-                        .isPresent();
-        return UnhealthyConditions.of(status).stream()
-                .filter(one -> !rolling || !"RolloutComplete".equals(one.getType()))
-                .toList();
-    }
-
     private String span(Instant since) {
         long seconds = Math.max(0, Duration.between(since, now).toSeconds());
         if (seconds < 120) {
@@ -139,10 +130,10 @@ public record NetworkScreen(
             this(columns, colours, new ArrayList<>());
         }
 
-        void add(String colour, String about, String words) {
-            String line = about + " ".repeat(Math.max(1, INDENT - about.length()));
+        void add(String colour, String label, String content) {
+            String line = label + " ".repeat(Math.max(1, INDENT - label.length()));
             boolean begun = false;
-            for (String word : words.split(" ", -1)) {
+            for (String word : content.split(" ", -1)) {
                 if (begun && line.length() + word.length() > columns) {
                     put(colour, line);
                     line = " ".repeat(INDENT);

@@ -3,6 +3,8 @@ package io.timecoin.timenet.output;
 import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.status.SeatsStatus;
 import io.timecoin.crds.v1alpha1.status.StandbyStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,19 +41,7 @@ record SeatReport(SeatsStatus seats, int quorum) {
                 standby.nodeId(),
                 standby.here() ? "you" : "other",
                 state(standby),
-                waitsFor(standby));
-    }
-
-    private String waitsFor(StandbyStatus standby) {
-        if (standby.unseated()) {
-            return "an hour at the head";
-        }
-        int others = quorum - seats.held();
-        if (others <= 0) {
-            return standby.endorsed() ? "a seat" : "your endorsement";
-        }
-        String theirs = "endorsement by %d of the other owners' voters".formatted(others);
-        return standby.endorsed() || seats.held() == 0 ? theirs : "your endorsement, and " + theirs;
+                HealthSummary.waitsFor(standby, seats, quorum));
     }
 
     /** Only voters receive the heartbeats of other owners' standbys. */

@@ -2,13 +2,16 @@ package io.timecoin.timenet.output;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
-import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.rollout.status.UnhealthyConditions;
+import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionStatus;
+import io.timecoin.operator.rollout.status.ConditionType;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +23,12 @@ public final class StatusLines {
 
     /** Formats the progress line, given how many of the masternodes have started. */
     public static String progress(long started, long masternodes, TimeNetworkStatus status) {
+        HealthSummary health = new HealthSummary(status);
         List<String> parts = new ArrayList<>();
         parts.add("nodes started " + started + "/" + masternodes);
         parts.add("handshakes " + connections(status));
-        parts.add("height " + height(status));
-        Optional.ofNullable(status.rollout())
+        parts.add("height " + health.height());
+        health.rollout()
                 .filter(_ -> status.scaling() == null)
                 .map(RolloutStatus::summary)
                 .ifPresent(parts::add);
@@ -44,17 +48,8 @@ public final class StatusLines {
                 };
     }
 
-    /** Formats the established and expected connection counts. */
-    public static String connections(TimeNetworkStatus status) {
+    private static String connections(TimeNetworkStatus status) {
         return Optional.ofNullable(status.connections()).map(ConnectionCounts::summary).orElse("0");
-    }
-
-    public static long height(TimeNetworkStatus status) {
-        return Optional.ofNullable(status.chain()).map(ChainStatus::height).orElse(0L);
-    }
-
-    public static long missedSlots(TimeNetworkStatus status) {
-        return Optional.ofNullable(status.chain()).map(ChainStatus::missedSlots).orElse(0L);
     }
 
     /** Describes what the network is waiting for; empty if nothing. */
@@ -67,10 +62,9 @@ public final class StatusLines {
 
     /** Describes why the rollout failed. */
     public static String failure(TimeNetworkStatus status) {
-        return status.conditions().stream()
-                .filter(condition -> "RolloutComplete".equals(condition.getType()))
+        return ConditionType.ROLLOUT_COMPLETE
+                .findIn(status)
                 .map(condition -> condition.getReason() + ": " + condition.getMessage())
-                .findFirst()
                 .orElse("the rollout failed");
     }
 
@@ -82,9 +76,9 @@ public final class StatusLines {
     public static TimeNetworkStatus withoutHealth(TimeNetworkStatus status, String why) {
         Condition unready =
                 new ConditionBuilder()
-                        .withType("Ready")
-                        .withStatus("False")
-                        .withReason("Down")
+                        .withType(ConditionType.READY.text())
+                        .withStatus(ConditionStatus.FALSE.text())
+                        .withReason(ConditionReason.DOWN.text())
                         .withMessage(why)
                         .build();
         return status.toBuilder()
@@ -103,23 +97,26 @@ public final class StatusLines {
 
     /** Formats an event line with the current height in place of its timestamp. */
     public static String event(String line, TimeNetworkStatus status) {
-        return "height "
-                + height(status)
-                + "  "
-                + (line.indexOf(' ') < 0 ? line : line.substring(line.indexOf(' ') + 1));
+        String withoutTime = line.substring(line.indexOf(' ') + 1);
+        return atHeight(status, withoutTime);
+    }
+
+    /** Prefixes a message with the current height. */
+    public static String atHeight(TimeNetworkStatus status, String message) {
+        return "height " + new HealthSummary(status).height() + "  " + message;
     }
 
     /** Formats the unhealthy conditions. */
     public static List<String> unhealthyConditions(TimeNetworkStatus status) {
-        return UnhealthyConditions.of(status).stream()
-                .map(condition ->
-                        condition.getType()
-                                + " "
-                                + condition.getStatus()
-                                + " ("
-                                + condition.getReason()
-                                + "): "
-                                + condition.getMessage())
-                .toList();
+        return new HealthSummary(status)
+                .unhealthy().stream()
+                        .map(one ->
+                                "%s %s (%s): %s"
+                                        .formatted(
+                                                one.getType(),
+                                                one.getStatus(),
+                                                one.getReason(),
+                                                one.getMessage()))
+                        .toList();
     }
 }

@@ -10,6 +10,7 @@ import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
+
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -33,12 +34,7 @@ record ImageChange(CliContext context, NetworkClient network) {
         Set<String> told = Set.copyOf(network.events());
         network.change(wanted);
         context.terminal()
-                .printErr(
-                        "height "
-                                + StatusLines.height(before)
-                                + "  "
-                                + wanted.getSpec().image()
-                                + " requested");
+                .printErr(StatusLines.atHeight(before, wanted.getSpec().image() + " requested"));
         return new NetworkWait(
                         context, network, WaitCondition.image(wanted.getSpec().image()), told)
                 .await(limit, ending -> ending.printChange(before));

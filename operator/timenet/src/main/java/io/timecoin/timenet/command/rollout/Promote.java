@@ -4,6 +4,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.command.option.PlatformOption;
@@ -12,12 +13,13 @@ import io.timecoin.timenet.command.watch.NetworkWait;
 import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.Callable;
 
 /** Implements {@code timenet promote}, which continues a rollout that is held after its canaries. */
 @Command(
@@ -39,8 +41,8 @@ public final class Promote implements Callable<Integer> {
             NetworkClient running = platform.network(network.name());
             TimeNetworkStatus before = running.status();
             RolloutStatus rollout =
-                    Optional.ofNullable(before.rollout())
-                            .filter(one -> Promotions.hold(one).isPresent())
+                    new HealthSummary(before)
+                            .heldRollout()
                             .orElseThrow(() -> CommandException.notFound(Promotions.NOTHING_HELD));
             Set<String> told = Set.copyOf(running.events());
             running.annotate(Promotions.ANNOTATION, Promotions.valueFor(rollout));

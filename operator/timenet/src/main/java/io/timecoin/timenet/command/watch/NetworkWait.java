@@ -7,9 +7,10 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.timenet.output.NetworkReport;
-import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
+
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -94,9 +95,9 @@ public record NetworkWait(
                         "all masternodes run "
                                 + now.image()
                                 + "; heights "
-                                + StatusLines.height(before)
+                                + new HealthSummary(before).height()
                                 + " to "
-                                + StatusLines.height(now)
+                                + new HealthSummary(now).height()
                                 + ", missed slots: "
                                 + now.history().stream()
                                         .findFirst()

@@ -10,10 +10,13 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionStatus;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.output.StatusLines;
+
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -72,22 +75,26 @@ public record WaitCondition(
         Optional<RolloutStatus> failed =
                 Optional.ofNullable(status.rollout())
                         .filter(rollout -> hasFailed(rollout.step()))
-                        .filter(_ -> !isTrue(status, "RolloutComplete"));
+                        .filter(_ -> !ConditionType.ROLLOUT_COMPLETE.isTrueIn(status));
         boolean known = failed.filter(this::wasAlreadyRolledBack).isPresent();
-        boolean complete = status.phase() == Phase.RUNNING && isTrue(status, "RolloutComplete");
+        boolean complete =
+                status.phase() == Phase.RUNNING && ConditionType.ROLLOUT_COMPLETE.isTrueIn(status);
         if (known || complete) {
             boolean connected =
-                    isTrue(status, "Ready") && (!whole || isTrue(status, "HandshakesHealthy"));
+                    ConditionType.READY.isTrueIn(status)
+                            && (!whole || ConditionType.HANDSHAKES_HEALTHY.isTrueIn(status));
             return connected ? scaled(desired, status) : Optional.empty();
         }
         if (desired.getSpec().rollout().paused() && status.phase() == Phase.PAUSED) {
             return Optional.of(new Outcome.Held("the rollout is held by spec.rollout.paused"));
         }
         Optional<Condition> waiting =
-                condition(status, "RolloutComplete")
+                ConditionType.ROLLOUT_COMPLETE
+                        .findIn(status)
                         .filter(one ->
-                                Set.of("OutsideWindow", "QuorumLost").contains(one.getReason())
-                                        || (one.getReason().equals("AwaitingPromotion")
+                                ConditionReason.OUTSIDE_WINDOW.matches(one)
+                                        || ConditionReason.QUORUM_LOST.matches(one)
+                                        || (ConditionReason.AWAITING_PROMOTION.matches(one)
                                                 && !isPromoted(desired, status)));
         if (waiting.isPresent()) {
             return waiting.map(Condition::getMessage).map(Outcome.Held::new);
@@ -120,21 +127,22 @@ public record WaitCondition(
     /** Returns empty while scaling is in progress, unless it needs manual action. */
     private static Optional<Outcome> scaled(TimeNetwork desired, TimeNetworkStatus status) {
         Optional<Condition> unfinished =
-                condition(status, "Scaled").filter(scaled -> scaled.getStatus().equals("False"));
+                ConditionType.SCALED.findIn(status).filter(ConditionStatus.FALSE::matches);
         if (unfinished.isEmpty()) {
             return Optional.of(new Outcome.Done());
         }
-        String reason = unfinished.get().getReason();
-        if (reason.equals("CollateralMissing") && desired.getSpec().chain().join() != null) {
+        Condition scaled = unfinished.get();
+        if (ConditionReason.COLLATERAL_MISSING.matches(scaled)
+                && desired.getSpec().chain().join() != null) {
             // A joining network's funding address is new, so it cannot have been funded yet.
             return Optional.of(
                     new Outcome.Held(
-                            unfinished.get().getMessage()
+                            scaled.getMessage()
                                     + ". Send the coins to that address, and the masternodes register automatically"));
         }
-        return reason.equals("Scaling")
+        return ConditionReason.SCALING.matches(scaled)
                 ? Optional.empty()
-                : Optional.of(new Outcome.Failed(reason + ": " + unfinished.get().getMessage()));
+                : Optional.of(new Outcome.Failed(scaled.getReason() + ": " + scaled.getMessage()));
     }
 
     private static boolean hasFailed(RolloutStep step) {
@@ -142,13 +150,5 @@ public record WaitCondition(
             case PAUSED, ROLLED_BACK, FAILED -> true;
             case UPGRADING, FINAL_GATE, ROLLING_BACK, FINAL_GATE_OF_ROLLBACK, COMPLETE -> false;
         };
-    }
-
-    private static boolean isTrue(TimeNetworkStatus status, String type) {
-        return condition(status, type).filter(one -> one.getStatus().equals("True")).isPresent();
-    }
-
-    private static Optional<Condition> condition(TimeNetworkStatus status, String type) {
-        return status.conditions().stream().filter(one -> type.equals(one.getType())).findFirst();
     }
 }

@@ -4,21 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.timecoin.console.network.NetworkSnapshot;
-import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
 import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import java.time.Instant;
-import java.util.List;
+import io.timecoin.operator.platform.health.HealthSummary;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
+
 /** The banner says what has happened and what to do. */
-class HealthSummaryTest {
+class DiagnosisTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -38,16 +37,16 @@ class HealthSummaryTest {
         Condition trouble =
                 new ConditionBuilder().withType(type).withStatus(holds).withReason(reason).build();
 
-        HealthSummary verdict =
-                verdict(status(live, live, 4, 3).conditions(List.of(trouble)).build());
+        Diagnosis diagnosis =
+                diagnosis(status(live, live, 4, 3).conditions(List.of(trouble)).build());
 
-        assertThat(verdict.sentence()).contains(sentence);
-        assertThat(verdict.advice()).contains(advice);
+        assertThat(diagnosis.sentence()).contains(sentence);
+        assertThat(diagnosis.advice()).contains(advice);
     }
 
     @Test
     void onASharedChainTheMasternodesOfAllOwnersCount() {
-        assertThat(verdict(status(2, 7, 7, 5).build()).sentence())
+        assertThat(diagnosis(status(2, 7, 7, 5).build()).sentence())
                 .endsWith("can tolerate losing 2 masternodes.");
     }
 
@@ -61,10 +60,7 @@ class HealthSummaryTest {
                                 .withMasternodes(live, 0, List.of(), null));
     }
 
-    private static HealthSummary verdict(TimeNetworkStatus status) {
-        TimeNetwork network = new TimeNetwork();
-        network.setMetadata(new ObjectMetaBuilder().withName("testnet").build());
-        network.setStatus(status);
-        return HealthSummary.of(new NetworkSnapshot(Instant.EPOCH, network, List.of(), List.of()));
+    private static Diagnosis diagnosis(TimeNetworkStatus status) {
+        return Diagnosis.of("testnet", new HealthSummary(status));
     }
 }

@@ -1,0 +1,69 @@
+package io.timecoin.console.page;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.timecoin.console.network.NetworkSnapshot;
+import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.operator.platform.health.HealthSummary;
+import io.timecoin.operator.rollout.status.ConditionType;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** Builds the fields that all live pages share: the network's name, health banner, spec and status. */
+final class PageHeader {
+    /** Headings of unhealthy conditions, whose type alone would read as the opposite. Others show their reason. */
+    private static final Map<ConditionType, String> TITLES =
+            Map.ofEntries(
+                    Map.entry(ConditionType.READY, "Not ready"),
+                    Map.entry(ConditionType.BLOCKS_ADVANCING, "No new blocks"),
+                    Map.entry(ConditionType.PAYMENTS_FINAL, "No final payments"),
+                    Map.entry(ConditionType.HANDSHAKES_HEALTHY, "Connection problems"),
+                    Map.entry(ConditionType.VERSIONS_MATCH, "Versions not confirmed equal"),
+                    Map.entry(ConditionType.ROLLOUT_COMPLETE, "Rollout incomplete"),
+                    Map.entry(ConditionType.SCALED, "Scaling incomplete"),
+                    Map.entry(ConditionType.SEATED, "No seat"),
+                    Map.entry(ConditionType.FAULT_TOLERANT, "No fault tolerance"),
+                    Map.entry(ConditionType.DEGRADED, "Degraded"),
+                    Map.entry(ConditionType.BACKED_UP, "No current backup"));
+
+    private PageHeader() {}
+
+    static ObjectNode of(NetworkSnapshot snapshot) {
+        JsonNode resource = TimeNetworkCodec.toTree(snapshot.network());
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("network", snapshot.name());
+        addBanner(json.putObject("verdict"), snapshot.name(), snapshot.health());
+        json.set("spec", resource.path("spec"));
+        json.set("status", resource.path("status"));
+        return json;
+    }
+
+    private static void addBanner(ObjectNode json, String network, HealthSummary health) {
+        Diagnosis diagnosis = Diagnosis.of(network, health);
+        json.put("level", health.level().name().toLowerCase(Locale.ROOT))
+                .put("sentence", diagnosis.sentence())
+                .put("advice", diagnosis.advice());
+        ArrayNode conditions = json.putArray("troubles");
+        for (Condition condition : health.unhealthy()) {
+            conditions
+                    .addObject()
+                    .put("type", condition.getType())
+                    .put("title", title(condition))
+                    .put("status", condition.getStatus())
+                    .put("reason", condition.getReason())
+                    .put("message", condition.getMessage())
+                    .put("since", condition.getLastTransitionTime());
+        }
+    }
+
+    private static String title(Condition condition) {
+        return ConditionType.of(condition)
+                .map(TITLES::get)
+                .orElse(Objects.requireNonNullElse(condition.getReason(), condition.getType()));
+    }
+}

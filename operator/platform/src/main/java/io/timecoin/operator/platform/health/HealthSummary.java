@@ -1,0 +1,168 @@
+package io.timecoin.operator.platform.health;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.MasternodeCounts;
+import io.timecoin.crds.v1alpha1.status.MemberState;
+import io.timecoin.crds.v1alpha1.status.MemberStatus;
+import io.timecoin.crds.v1alpha1.status.Phase;
+import io.timecoin.crds.v1alpha1.status.RolloutStatus;
+import io.timecoin.crds.v1alpha1.status.RolloutStep;
+import io.timecoin.crds.v1alpha1.status.SeatsStatus;
+import io.timecoin.crds.v1alpha1.status.StandbyStatus;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.rollout.reconcile.Promotions;
+import io.timecoin.operator.rollout.status.ConditionType;
+import io.timecoin.operator.rollout.status.MemberStates;
+import io.timecoin.operator.rollout.status.UnhealthyConditions;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Interprets a network's status for display, so that the terminal and the web console agree. */
+public record HealthSummary(TimeNetworkStatus status) {
+    /** The conditions that determine whether the network is available to its users. */
+    private static final Set<ConditionType> SERVICE =
+            Set.of(
+                    ConditionType.READY,
+                    ConditionType.BLOCKS_ADVANCING,
+                    ConditionType.PAYMENTS_FINAL);
+
+    /** The overall health of a network. */
+    public enum Level {
+        HEALTHY,
+        CHANGING,
+        DEGRADED,
+        UNAVAILABLE
+    }
+
+    /** A masternode's part in a rollout, or in its rollback. */
+    public enum Progress {
+        PENDING,
+        ROLLING,
+        DONE,
+        /** The rollout has ended, and the masternode does not run its revision. */
+        UNCHANGED;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public Level level() {
+        boolean serves = SERVICE.stream().allMatch(type -> unhealthy(type).isEmpty());
+        return switch (phase()) {
+            case PENDING, BOOTSTRAPPING, DELETING, HIBERNATING, HIBERNATED, WAKING ->
+                    Level.CHANGING;
+            case ROLLING_OUT, ROLLING_BACK -> serves ? Level.CHANGING : Level.UNAVAILABLE;
+            case PAUSED, RUNNING, DEGRADED -> {
+                if (!serves) {
+                    yield Level.UNAVAILABLE;
+                }
+                yield unhealthy().isEmpty() ? Level.HEALTHY : Level.DEGRADED;
+            }
+        };
+    }
+
+    public Phase phase() {
+        return Objects.requireNonNullElse(status.phase(), Phase.PENDING);
+    }
+
+    /** Returns the conditions that need attention, in the order of the status. */
+    public List<Condition> unhealthy() {
+        return UnhealthyConditions.of(status);
+    }
+
+    /** Returns the condition of this type, if it needs attention. */
+    public Optional<Condition> unhealthy(ConditionType type) {
+        return unhealthy().stream().filter(type::matches).findFirst();
+    }
+
+    public Optional<ChainStatus> chain() {
+        return Optional.ofNullable(status.chain());
+    }
+
+    public long height() {
+        return chain().map(ChainStatus::height).orElse(0L);
+    }
+
+    /** Live masternodes of all owners, less the quorum; negative while the quorum is lost. */
+    public int beyondQuorum() {
+        int own = Optional.ofNullable(status.masternodes()).map(MasternodeCounts::live).orElse(0);
+        // The chain's count is stale while none of the network's own nodes answers.
+        int live = own == 0 ? 0 : chain().map(ChainStatus::live).orElse(0);
+        return live - chain().map(ChainStatus::quorum).orElse(0);
+    }
+
+    /** How many live masternodes the quorum can tolerate losing. */
+    public int faultTolerance() {
+        return Math.max(0, beyondQuorum());
+    }
+
+    /** Returns a masternode's entry; the status of a large network omits healthy masternodes. */
+    public Optional<MemberStatus> member(String name) {
+        return status.members().stream().filter(member -> member.pod().equals(name)).findFirst();
+    }
+
+    /** Describes a masternode that is known to be unready, although the status may lag and call it ready. */
+    public String unreadyState(String name) {
+        return MemberStates.describe(
+                member(name)
+                        .map(MemberStatus::state)
+                        .filter(state -> state != MemberState.READY)
+                        .orElse(MemberState.NOT_READY));
+    }
+
+    /** Returns the current or last rollout. */
+    public Optional<RolloutStatus> rollout() {
+        return Optional.ofNullable(status.rollout());
+    }
+
+    /** Returns the rollout that is in progress. */
+    public Optional<RolloutStatus> activeRollout() {
+        return rollout().filter(rollout -> rollout.completedAt() == null);
+    }
+
+    /** Returns the rollout that is held at its canaries. */
+    public Optional<RolloutStatus> heldRollout() {
+        return rollout().filter(rollout -> Promotions.hold(rollout).isPresent());
+    }
+
+    /** During a rollback, a masternode is done once it no longer has the rollout's revision. */
+    public Progress progress(String name, RolloutStatus rollout) {
+        boolean upgraded =
+                member(name)
+                        .filter(member -> rollout.revision().equals(member.revision()))
+                        .isPresent();
+        if (rollout.completedAt() != null) {
+            return upgraded ? Progress.DONE : Progress.UNCHANGED;
+        }
+        if (rollout.upgrading().contains(name)) {
+            return Progress.ROLLING;
+        }
+        boolean isRollback =
+                rollout.step() == RolloutStep.ROLLING_BACK
+                        || rollout.step() == RolloutStep.FINAL_GATE_OF_ROLLBACK;
+        return upgraded == isRollback ? Progress.PENDING : Progress.DONE;
+    }
+
+    /**
+     * Describes what a standby waits for.
+     *
+     * @param quorum the number of endorsements that a seat needs
+     */
+    public static String waitsFor(StandbyStatus standby, SeatsStatus seats, int quorum) {
+        if (standby.unseated()) {
+            return "an hour at the head";
+        }
+        int others = quorum - seats.held();
+        if (others <= 0) {
+            return standby.endorsed() ? "a seat" : "your endorsement";
+        }
+        String theirs = "endorsement by %d of the other owners' voters".formatted(others);
+        return standby.endorsed() || seats.held() == 0 ? theirs : "your endorsement, and " + theirs;
+    }
+}
