@@ -5,8 +5,8 @@ import java.io.IOException;
 /** Handles the requests that the web server has authorized. */
 public interface ConsoleHandler {
     /** Returns the content of a page. An event stream calls this repeatedly. */
-    ConsoleResponse get(PageRequest question) throws InterruptedException;
+    HttpReply get(PageRequest request) throws InterruptedException;
 
     /** Performs an authorized change. */
-    ConsoleResponse post(PageRequest question) throws IOException;
+    HttpReply post(PageRequest request) throws IOException;
 }

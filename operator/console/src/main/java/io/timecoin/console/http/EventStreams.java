@@ -1,9 +1,11 @@
 package io.timecoin.console.http;
 
 import com.sun.net.httpserver.HttpExchange;
+
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +32,7 @@ final class EventStreams {
         this.handler = handler;
     }
 
-    void stream(HttpExchange exchange, PageRequest question)
+    void stream(HttpExchange exchange, PageRequest request)
             throws IOException, InterruptedException {
         if (!room.tryAcquire()) {
             exchange.getResponseHeaders().set("Retry-After", "10");
@@ -43,17 +45,17 @@ final class EventStreams {
             // Otherwise nginx holds events back until its buffer is full.
             exchange.getResponseHeaders().set("X-Accel-Buffering", "no");
             exchange.sendResponseHeaders(200, 0);
-            send(exchange.getResponseBody(), question);
+            send(exchange.getResponseBody(), request);
         } finally {
             room.release();
         }
     }
 
-    private void send(OutputStream out, PageRequest question)
+    private void send(OutputStream out, PageRequest request)
             throws IOException, InterruptedException {
         Sent sent = new Sent(Optional.empty(), 0);
         while (!Thread.currentThread().isInterrupted()) {
-            sent = sendIfChanged(out, question, sent);
+            sent = sendIfChanged(out, request, sent);
             limiter.pause(POLL_INTERVAL);
         }
     }
@@ -66,11 +68,11 @@ final class EventStreams {
      */
     private record Sent(Optional<Hash> content, int quiet) {}
 
-    private Sent sendIfChanged(OutputStream out, PageRequest question, Sent before)
+    private Sent sendIfChanged(OutputStream out, PageRequest request, Sent before)
             throws IOException, InterruptedException {
         String content =
-                limiter.runUntimed(() -> handler.get(question))
-                                instanceof ConsoleResponse.Json(_, var body)
+                limiter.runUntimed(() -> handler.get(request))
+                                instanceof HttpReply.Json(_, var body)
                         ? body.toString()
                         : "{}";
         Optional<Hash> hash = Optional.of(Sha256.hash(Bytes.utf8(content)));

@@ -1,10 +1,8 @@
 package io.timecoin.console.http;
 
-import com.sun.net.httpserver.Headers;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
+import com.sun.net.httpserver.HttpExchange;
+
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -24,11 +22,9 @@ record RequestAuthorizer(String key, Set<String> hosts) {
     /** Carries the key where a proxy uses {@code Authorization} for its own login. */
     private static final String KEY_HEADER = "X-Console-Key";
 
-    private static final String BEARER = "Bearer ";
-
     /** Returns the error response for a rejected request; empty if the request is allowed. */
-    Optional<ConsoleResponse> refusal(String method, Headers headers) {
-        String host = text(headers, "Host");
+    Optional<HttpReply> refusal(HttpExchange exchange) {
+        String host = Exchanges.header(exchange, "Host");
         String name = host.replaceFirst(":[0-9]{1,5}$", "").toLowerCase(Locale.ROOT);
         if (!NOT_FROM_DNS.matcher(name).matches() && !hosts.contains(name)) {
             return refused(
@@ -36,15 +32,16 @@ record RequestAuthorizer(String key, Set<String> hosts) {
                     "the console does not answer as \"%s\": use localhost, or on a cluster add the name to spec.console.hosts, or in the testnet container to TIME_TESTNET_CONSOLE_HOSTS"
                             .formatted(host));
         }
-        String origin = text(headers, "Origin");
+        String origin = Exchanges.header(exchange, "Origin");
         // A proxy may rewrite Host, but only the browser can set Sec-Fetch-Site.
         boolean ownPage =
-                text(headers, "Sec-Fetch-Site").equals("same-origin")
+                Exchanges.header(exchange, "Sec-Fetch-Site").equals("same-origin")
                         || origin.equals("http://" + host)
                         || origin.equals("https://" + host);
         if (!origin.isEmpty() && !ownPage) {
             return refused(403, "the console answers its own pages only, not those of " + origin);
         }
+        String method = exchange.getRequestMethod();
         if (method.equals("GET") || method.equals("HEAD")) {
             return Optional.empty();
         }
@@ -52,37 +49,21 @@ record RequestAuthorizer(String key, Set<String> hosts) {
             return refused(
                     405, method + " is not allowed: use GET to read or POST to make a change");
         }
-        return hasKey(headers)
+        return Exchanges.hasSecret(exchange, KEY_HEADER, key)
+                        || Exchanges.hasBearerToken(exchange, key)
                 ? Optional.empty()
                 : refused(
                         401,
-                        "changes need the console key:"
-                                + " open the URL that timenet console prints");
+                        "changes need the console key: open the URL that timenet console prints");
     }
 
-    private boolean hasKey(Headers headers) {
-        return constantTimeEquals(text(headers, KEY_HEADER), key)
-                || constantTimeEquals(text(headers, "Authorization"), BEARER + key);
-    }
-
-    private static boolean constantTimeEquals(String given, String secret) {
-        return !given.isEmpty()
-                && MessageDigest.isEqual(
-                        given.getBytes(StandardCharsets.UTF_8),
-                        secret.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static Optional<ConsoleResponse> refused(int status, String message) {
-        return Optional.of(ConsoleResponse.error(status, message));
-    }
-
-    private static String text(Headers headers, String name) {
-        return Objects.requireNonNullElse(headers.getFirst(name), "");
+    private static Optional<HttpReply> refused(int status, String message) {
+        return Optional.of(HttpReply.error(status, message));
     }
 
     /** Omits the key. */
     @Override
     public String toString() {
-        return "Guard";
+        return "RequestAuthorizer";
     }
 }

@@ -53,11 +53,11 @@ final class RequestLimiter implements AutoCloseable {
     /** Server-side work, which does not count as a stall of the client. */
     @FunctionalInterface
     interface Work {
-        ConsoleResponse run() throws IOException, InterruptedException;
+        HttpReply run() throws IOException, InterruptedException;
     }
 
     /** Runs work with the stall timer suspended. The caller must hold a permit. */
-    ConsoleResponse runUntimed(Work work) throws IOException, InterruptedException {
+    HttpReply runUntimed(Work work) throws IOException, InterruptedException {
         waiting.remove(Thread.currentThread());
         try {
             return work.run();

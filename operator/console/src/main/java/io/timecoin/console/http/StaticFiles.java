@@ -3,8 +3,8 @@ package io.timecoin.console.http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Optional;
 
 /** Loads the static files from the classpath: the HTML shell, scripts and styles. */
 final class StaticFiles {
@@ -21,18 +21,18 @@ final class StaticFiles {
 
     private StaticFiles() {}
 
-    /** Returns a file's content type; empty for an unknown extension. */
-    static Optional<String> type(String name) {
-        return Optional.ofNullable(TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
-    }
-
-    /** Returns a file's content; empty if there is no such file. */
-    static Optional<byte[]> content(String name) {
-        if (type(name).isEmpty() || name.contains("..")) {
-            return Optional.empty();
+    /** Returns the reply with a file; a 404 if there is no such file, or its extension is unknown. */
+    static HttpReply reply(String name) {
+        HttpReply missing = HttpReply.error(404, "there is no file " + name);
+        String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+        if (type == null || name.contains("..")) {
+            return missing;
         }
         try (InputStream in = StaticFiles.class.getResourceAsStream(FOLDER + name)) {
-            return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+            return in == null
+                    ? missing
+                    : new HttpReply.Text(
+                            type, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,20 +3,17 @@ package io.timecoin.console.http;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import java.io.ByteArrayOutputStream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.zip.GZIPOutputStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves the console over HTTP. The {@code Accept} header selects one of three forms of each URL: a page ({@code
@@ -24,9 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class WebServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
-
-    /** The size in bytes below which compression costs more than it saves. */
-    private static final int MIN_GZIP_BYTES = 1_024;
 
     /** The limit on the total length of the header values, which an event stream retains; the default of nginx. */
     private static final int MAX_HEADERS = 32 * 1_024;
@@ -40,19 +34,15 @@ public final class WebServer implements AutoCloseable {
                     + " frame-ancestors 'none'";
 
     private final HttpServer server;
-    private final ExecutorService workers;
+    private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
     private final ConsoleHandler handler;
     private final RequestAuthorizer authorizer;
     private final RequestLimiter limiter = RequestLimiter.start();
     private final EventStreams streams;
 
-    private WebServer(
-            HttpServer server,
-            ExecutorService workers,
-            ConsoleHandler handler,
-            RequestAuthorizer authorizer) {
+    private WebServer(HttpServer server, ConsoleHandler handler, RequestAuthorizer authorizer) {
         this.server = server;
-        this.workers = workers;
+
         this.handler = handler;
         this.authorizer = authorizer;
         this.streams = new EventStreams(handler, limiter);
@@ -68,16 +58,13 @@ public final class WebServer implements AutoCloseable {
     public static WebServer start(
             InetSocketAddress address, Set<String> hosts, ConsoleHandler handler, String key)
             throws IOException {
-        HttpServer listening = HttpServer.create(address, 0);
-        ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
-        WebServer server =
-                new WebServer(
-                        listening, workers, handler, new RequestAuthorizer(key, Set.copyOf(hosts)));
-        listening.setExecutor(
-                exchange -> workers.execute(() -> server.limiter.runWithPermit(exchange)));
-        listening.createContext("/", server::serve);
-        listening.start();
-        return server;
+        RequestAuthorizer authorizer = new RequestAuthorizer(key, Set.copyOf(hosts));
+        WebServer web = new WebServer(HttpServer.create(address, 0), handler, authorizer);
+        web.server.setExecutor(
+                exchange -> web.workers.execute(() -> web.limiter.runWithPermit(exchange)));
+        web.server.createContext("/", web::serve);
+        web.server.start();
+        return web;
     }
 
     /** Returns the bound port. */
@@ -86,114 +73,72 @@ public final class WebServer implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
+        try {
             dispatch(exchange);
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             LOG.error("internal error while serving {}", exchange.getRequestURI(), e);
-            send(exchange, ConsoleResponse.error(500, "internal error: see the console's log"));
+            send(exchange, HttpReply.error(500, "internal error: see the console's log"));
+        } finally {
+            exchange.close();
         }
     }
 
     private void dispatch(HttpExchange exchange) throws IOException, InterruptedException {
-        Headers headers = exchange.getRequestHeaders();
-        if (headers.values().stream().flatMap(List::stream).mapToInt(String::length).sum()
-                > MAX_HEADERS) {
-            send(
-                    exchange,
-                    ConsoleResponse.error(
-                            431, "the headers are longer than " + MAX_HEADERS + " bytes"));
-            return;
-        }
-        Optional<ConsoleResponse> refusal =
-                authorizer.refusal(exchange.getRequestMethod(), headers);
+        Optional<HttpReply> refusal =
+                checkHeaderSize(exchange).or(() -> authorizer.refusal(exchange));
         if (refusal.isPresent()) {
             send(exchange, refusal.get());
             return;
         }
-        PageRequest question = PageRequest.of(exchange.getRequestURI());
-        String accepted = Objects.requireNonNullElse(headers.getFirst("Accept"), "");
+        PageRequest request = PageRequest.of(exchange.getRequestURI());
+        String accepted = Exchanges.header(exchange, "Accept");
         if (exchange.getRequestMethod().equals("POST")) {
-            send(exchange, limiter.runUntimed(() -> handler.post(question)));
-        } else if (question.part(0).equals(FILES)) {
-            file(exchange, String.join("/", question.path().subList(1, question.path().size())));
+            send(exchange, limiter.runUntimed(() -> handler.post(request)));
+        } else if (request.part(0).equals(FILES)) {
+            List<String> path = request.path();
+            send(exchange, StaticFiles.reply(String.join("/", path.subList(1, path.size()))));
         } else if (accepted.contains("text/event-stream")) {
-            streams.stream(exchange, question);
+            streams.stream(exchange, request);
         } else if (accepted.contains("text/html")) {
-            page(exchange, question);
+            send(exchange, page(request));
         } else {
-            send(exchange, limiter.runUntimed(() -> handler.get(question)));
+            send(exchange, limiter.runUntimed(() -> handler.get(request)));
         }
     }
 
-    /** Sends the HTML shell, which fetches its own content. Only a search is resolved here, to redirect. */
-    private void page(HttpExchange exchange, PageRequest question)
-            throws IOException, InterruptedException {
-        if (question.part(0).equals("search")
-                && limiter.runUntimed(() -> handler.get(question))
-                        instanceof ConsoleResponse.Redirect elsewhere) {
-            send(exchange, elsewhere);
-        } else {
-            file(exchange, StaticFiles.SHELL);
-        }
+    private static Optional<HttpReply> checkHeaderSize(HttpExchange exchange) {
+        int size =
+                exchange.getRequestHeaders().values().stream()
+                        .flatMap(List::stream)
+                        .mapToInt(String::length)
+                        .sum();
+        return size > MAX_HEADERS
+                ? Optional.of(
+                        HttpReply.error(
+                                431, "the headers are longer than " + MAX_HEADERS + " bytes"))
+                : Optional.empty();
     }
 
-    private void file(HttpExchange exchange, String name) throws IOException {
-        Optional<byte[]> content = StaticFiles.content(name);
-        if (content.isPresent()) {
-            send(exchange, 200, StaticFiles.type(name).orElseThrow(), content.get());
-        } else {
-            send(exchange, ConsoleResponse.error(404, "there is no file " + name));
+    /** Returns the HTML shell, which fetches its own content. Only a search is resolved here, to redirect. */
+    private HttpReply page(PageRequest request) throws IOException, InterruptedException {
+        if (request.part(0).equals("search")
+                && limiter.runUntimed(() -> handler.get(request))
+                        instanceof HttpReply.Redirect redirect) {
+            return redirect;
         }
+        return StaticFiles.reply(StaticFiles.SHELL);
     }
 
-    private void send(HttpExchange exchange, ConsoleResponse answer) throws IOException {
-        switch (answer) {
-            case ConsoleResponse.Json(int status, var body) ->
-                    send(
-                            exchange,
-                            status,
-                            "application/json",
-                            (body.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8));
-            case ConsoleResponse.Redirect(String location) -> {
-                exchange.getResponseHeaders().set("Location", location);
-                exchange.sendResponseHeaders(303, -1);
-            }
-        }
-    }
-
-    private void send(HttpExchange exchange, int status, String type, byte[] content)
-            throws IOException {
+    private void send(HttpExchange exchange, HttpReply reply) throws IOException {
         Headers headers = exchange.getResponseHeaders();
-        headers.set("Content-Type", type);
         headers.set("Content-Security-Policy", POLICY);
         headers.set("X-Content-Type-Options", "nosniff");
         headers.set("Referrer-Policy", "no-referrer");
         headers.set("Cache-Control", "no-store");
         headers.set("Vary", "Accept, Accept-Encoding");
-        byte[] body = content;
-        String packings =
-                Objects.requireNonNullElse(
-                        exchange.getRequestHeaders().getFirst("Accept-Encoding"), "");
-        if (packings.contains("gzip") && content.length >= MIN_GZIP_BYTES) {
-            headers.set("Content-Encoding", "gzip");
-            body = gzip(content);
-        }
-        if (exchange.getRequestMethod().equals("HEAD")) {
-            exchange.sendResponseHeaders(status, -1);
-            return;
-        }
-        exchange.sendResponseHeaders(status, body.length);
-        limiter.write(exchange.getResponseBody(), body);
-    }
-
-    private static byte[] gzip(byte[] content) throws IOException {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (OutputStream packing = new GZIPOutputStream(packed)) {
-            packing.write(content);
-        }
-        return packed.toByteArray();
+        Exchanges.send(exchange, reply, limiter::write);
     }
 
     /** Stops listening, and closes the event streams. */

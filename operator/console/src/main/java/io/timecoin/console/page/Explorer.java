@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.api.Call;
 import io.timecoin.api.Calls;
@@ -11,7 +12,7 @@ import io.timecoin.api.Results.BlockSummary;
 import io.timecoin.api.Results.HistoryEntry;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
-import io.timecoin.console.http.ConsoleResponse;
+import io.timecoin.console.http.HttpReply;
 import io.timecoin.console.http.PageRequest;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.node.certificate.commit.CommitSignature;
@@ -28,6 +29,7 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.status.StatusCodec;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -59,10 +61,10 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /** Lists blocks in descending order, from the head or from below the height {@code below}. */
-    ConsoleResponse blocks(PageRequest question) throws RpcException, InterruptedException {
+    HttpReply blocks(PageRequest request) throws RpcException, InterruptedException {
         long head = node.call(Calls.blockCount());
         long below =
-                Math.min(question.value("below").map(Explorer::number).orElse(head + 1), head + 1);
+                Math.min(request.value("below").map(Explorer::number).orElse(head + 1), head + 1);
         ObjectNode json = JSON.objectNode().put("head", head);
         ArrayNode list = json.putArray("blocks");
         for (long height = below - 1; height >= 0 && list.size() < BLOCKS; height--) {
@@ -80,12 +82,12 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         if (below <= head) {
             json.put("newer", "/blocks?below=" + Math.min(below + BLOCKS, head + 1));
         }
-        return ConsoleResponse.of(json);
+        return HttpReply.of(json);
     }
 
     /** Shows a block, its signers, and a page of its transactions. */
-    ConsoleResponse block(PageRequest question) throws RpcException, InterruptedException {
-        String id = question.part(1);
+    HttpReply block(PageRequest request) throws RpcException, InterruptedException {
+        String id = request.part(1);
         Call<BlockSummary> call = isHeight(id) ? Calls.block(number(id)) : Calls.block(hash(id));
         ObjectNode block = (ObjectNode) node.call(call.asJson());
         long height = block.path("height").asLong();
@@ -95,13 +97,13 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         json.set("block", block);
         List<CommitSignature> signatures = node.call(Calls.blockProof(height)).signatures();
         json.set("certificate", signers(signatures.stream().map(CommitSignature::voter).toList()));
-        int from = question.value("from").map(text -> (int) number(text)).orElse(0);
+        int from = request.value("from").map(text -> (int) number(text)).orElse(0);
         ArrayNode shown = json.put("from", from).putArray("transactions");
         all.valueStream().skip(from).limit(TRANSACTIONS).forEach(shown::add);
         if (from + shown.size() < all.size()) {
             json.put("more", "/blocks/%d?from=%d".formatted(height, from + shown.size()));
         }
-        return ConsoleResponse.of(json);
+        return HttpReply.of(json);
     }
 
     /** Lists the signers, and the current voters that did not sign. */
@@ -121,7 +123,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         return json;
     }
 
-    ConsoleResponse transaction(String id) throws RpcException, InterruptedException {
+    HttpReply transaction(String id) throws RpcException, InterruptedException {
         Hash txid = hash(id);
         ObjectNode transaction = (ObjectNode) node.call(Calls.transaction(txid).asJson());
         Transaction decoded =
@@ -135,7 +137,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         json.set("transaction", transaction);
         node.find(Calls.finalityProof(txid))
                 .ifPresent(proof -> json.set("certificate", signers(proof.voters())));
-        return ConsoleResponse.of(json);
+        return HttpReply.of(json);
     }
 
     /** Returns the fee; empty for a coinbase, and if the parent transactions are pruned or too many to fetch. */
@@ -179,10 +181,10 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
     }
 
     /** Shows an address's balance and a page of its history. */
-    ConsoleResponse address(PageRequest question) throws RpcException, InterruptedException {
-        Address address = parse(question.part(1), Address::parse, "an address");
+    HttpReply address(PageRequest request) throws RpcException, InterruptedException {
+        Address address = parse(request.part(1), Address::parse, "an address");
         List<HistoryEntry> history =
-                node.call(history(address, question.value("before").orElse("")));
+                node.call(history(address, request.value("before").orElse("")));
         ObjectNode json =
                 JSON.objectNode()
                         .put("address", address.toString())
@@ -199,7 +201,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
             String last = history.getLast().txid().toHex();
             json.put("older", "/addresses/%s?before=%s".formatted(address, last));
         }
-        return ConsoleResponse.of(json);
+        return HttpReply.of(json);
     }
 
     private static Call<List<HistoryEntry>> history(Address address, String before)
@@ -214,7 +216,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
     }
 
     /** Shows a masternode's registration and its own status. */
-    ConsoleResponse masternode(String name) throws RpcException, InterruptedException {
+    HttpReply masternode(String name) throws RpcException, InterruptedException {
         Optional<JsonNode> registered =
                 node.call(Calls.masternodes()).stream()
                         .filter(one -> one.path("address").asText().equals(name))
@@ -222,8 +224,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         Optional<NetworkSnapshot.Node> own =
                 snapshot.nodes().stream().filter(one -> one.name().equals(name)).findFirst();
         if (registered.isEmpty() && own.isEmpty()) {
-            return ConsoleResponse.error(
-                    404, "there is no masternode \"" + name + "\" in this network");
+            return HttpReply.error(404, "there is no masternode \"" + name + "\" in this network");
         }
         ObjectNode json = JSON.objectNode().put("name", name);
         registered.ifPresent(found -> json.set("registered", found));
@@ -231,26 +232,26 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
             json.put("silence", found.silence());
             json.set("status", found.status().map(StatusCodec::toTree).orElseGet(JSON::objectNode));
         });
-        return ConsoleResponse.of(json);
+        return HttpReply.of(json);
     }
 
     /** Redirects to the page for a height, block hash, transaction ID, address or masternode name. */
-    ConsoleResponse search(String text) throws RpcException, InterruptedException {
+    HttpReply search(String text) throws RpcException, InterruptedException {
         String wanted = text.strip();
         String id = wanted.toLowerCase(Locale.ROOT);
         if (snapshot.names().containsValue(wanted)) {
-            return new ConsoleResponse.Redirect("/masternodes/" + wanted);
+            return new HttpReply.Redirect("/masternodes/" + wanted);
         }
         if (ADDRESS.matcher(wanted).matches()) {
-            return new ConsoleResponse.Redirect("/addresses/" + wanted);
+            return new HttpReply.Redirect("/addresses/" + wanted);
         }
         if (isHeight(wanted) || (isHash(id) && node.find(Calls.block(hash(id))).isPresent())) {
-            return new ConsoleResponse.Redirect("/blocks/" + id);
+            return new HttpReply.Redirect("/blocks/" + id);
         }
         if (isHash(id) && node.find(Calls.transaction(hash(id)).asJson()).isPresent()) {
-            return new ConsoleResponse.Redirect("/transactions/" + id);
+            return new HttpReply.Redirect("/transactions/" + id);
         }
-        return ConsoleResponse.error(
+        return HttpReply.error(
                 404,
                 "nothing matches \"%s\": search for a height, the hash of a block, the id of a transaction, an address or a masternode"
                         .formatted(wanted));

@@ -6,7 +6,7 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.console.chart.SampleHistory;
 import io.timecoin.console.http.ConsoleHandler;
-import io.timecoin.console.http.ConsoleResponse;
+import io.timecoin.console.http.HttpReply;
 import io.timecoin.console.http.PageRequest;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.console.network.NetworkSnapshot;
@@ -23,58 +23,57 @@ public record Pages(WatchedNetwork network, SnapshotCache snapshots, SampleHisto
     private static final int BAD_GATEWAY = 502;
 
     @Override
-    public ConsoleResponse get(PageRequest question) throws InterruptedException {
+    public HttpReply get(PageRequest request) throws InterruptedException {
         NetworkSnapshot snapshot = snapshots.get();
-        return switch (question.part(0)) {
-            case "" -> ConsoleResponse.of(OverviewPage.of(snapshot));
-            case "connections" -> ConsoleResponse.of(ConnectionsPage.of(snapshot));
-            case "rollout" -> ConsoleResponse.of(RolloutPage.of(snapshot));
-            case "charts" -> ConsoleResponse.of(PageHeader.of(snapshot).setAll(history.json()));
-            default -> explore(question, snapshot);
+        return switch (request.part(0)) {
+            case "" -> HttpReply.of(OverviewPage.of(snapshot));
+            case "connections" -> HttpReply.of(ConnectionsPage.of(snapshot));
+            case "rollout" -> HttpReply.of(RolloutPage.of(snapshot));
+            case "charts" -> HttpReply.of(PageHeader.of(snapshot).setAll(history.json()));
+            default -> explore(request, snapshot);
         };
     }
 
-    private static ConsoleResponse explore(PageRequest question, NetworkSnapshot snapshot)
+    private static HttpReply explore(PageRequest request, NetworkSnapshot snapshot)
             throws InterruptedException {
         Optional<NetworkSnapshot.Node> best = snapshot.highestNode();
         if (best.isEmpty()) {
-            return ConsoleResponse.error(
+            return HttpReply.error(
                     BAD_GATEWAY, "no masternode answers, so chain data is unavailable");
         }
         try (RpcClient client = new RpcClient(best.get().access())) {
             Explorer explorer = new Explorer(snapshot, client);
-            String what = question.part(1);
-            return switch (question.part(0)) {
+            String what = request.part(1);
+            return switch (request.part(0)) {
                 case "blocks" ->
-                        what.isEmpty() ? explorer.blocks(question) : explorer.block(question);
+                        what.isEmpty() ? explorer.blocks(request) : explorer.block(request);
                 case "transactions" -> explorer.transaction(what);
-                case "addresses" -> explorer.address(question);
+                case "addresses" -> explorer.address(request);
                 case "masternodes" -> explorer.masternode(what);
-                case "search" -> explorer.search(question.value("q").orElse(""));
-                default -> ConsoleResponse.error(404, "there is no page " + question.part(0));
+                case "search" -> explorer.search(request.value("q").orElse(""));
+                default -> HttpReply.error(404, "there is no page " + request.part(0));
             };
         } catch (RpcException e) {
-            return ConsoleResponse.error(
-                    e.code() == 0 ? BAD_GATEWAY : 404, String.valueOf(e.getMessage()));
+            return HttpReply.error(e.code() == 0 ? BAD_GATEWAY : 404, e.getMessage());
         }
     }
 
     @Override
-    public ConsoleResponse post(PageRequest question) throws IOException {
+    public HttpReply post(PageRequest request) throws IOException {
         Optional<NetworkChange> change =
-                question.part(0).equals("rollout")
-                        ? NetworkChange.of(question.part(1))
+                request.part(0).equals("rollout")
+                        ? NetworkChange.of(request.part(1))
                         : Optional.empty();
         if (change.isEmpty()) {
-            return ConsoleResponse.error(
+            return HttpReply.error(
                     404,
                     "POST to /rollout/pause, /rollout/go-on, /rollout/promote or /rollout/roll-back");
         }
         try {
             network.change(change.get());
-            return new ConsoleResponse.Json(202, JsonNodeFactory.instance.objectNode());
+            return new HttpReply.Json(202, JsonNodeFactory.instance.objectNode());
         } catch (RefusedException e) {
-            return ConsoleResponse.error(409, String.valueOf(e.getMessage()));
+            return HttpReply.error(409, e.getMessage());
         }
     }
 }

@@ -1,9 +1,14 @@
 package io.timecoin.console.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,8 +20,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 /** Clients that stall hold a bounded number of buffers, and keep nobody out. */
 class WebServerTest {
@@ -95,6 +98,13 @@ class WebServerTest {
                 .startsWith("HTTP/1.1 431");
     }
 
+    @Test
+    void aPageThatFailsIsAnsweredWithAnError() throws Exception {
+        assertThat(answer(send(HEAD.replace("GET /", "GET /broken") + "\r\n")))
+                .startsWith("HTTP/1.1 500")
+                .contains("internal error");
+    }
+
     private Socket send(String text) throws IOException {
         Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port());
         clients.add(client);
@@ -110,14 +120,17 @@ class WebServerTest {
 
     private final class OnePage implements ConsoleHandler {
         @Override
-        public ConsoleResponse get(PageRequest question) {
+        public HttpReply get(PageRequest request) {
+            if (request.part(0).equals("broken")) {
+                throw new IllegalStateException("a bug");
+            }
             pagesBuilt.release();
-            return new ConsoleResponse.Json(200, JsonNodeFactory.instance.objectNode());
+            return new HttpReply.Json(200, JsonNodeFactory.instance.objectNode());
         }
 
         @Override
-        public ConsoleResponse post(PageRequest question) {
-            return get(question);
+        public HttpReply post(PageRequest request) {
+            return get(request);
         }
     }
 }

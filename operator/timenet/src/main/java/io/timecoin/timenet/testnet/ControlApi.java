@@ -7,27 +7,29 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.StateFiles;
+import io.timecoin.console.http.Exchanges;
+import io.timecoin.console.http.HttpReply;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.wallet.WalletException;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The HTTP API by which tests control the network (docs/testing.md). */
 final class ControlApi implements HttpHandler {
@@ -44,54 +46,36 @@ final class ControlApi implements HttpHandler {
 
     private final Testnet testnet;
     private final Payer payer;
-    private final byte[] authorization;
-
-    private record Reply(int status, String type, String body) {
-        static Reply json(int status, Object body) {
-            return new Reply(status, "application/json", StateFiles.toJson(body) + "\n");
-        }
-
-        static Reply error(int status, @Nullable String message) {
-            return json(status, Map.of("error", String.valueOf(message)));
-        }
-    }
+    private final String token;
 
     ControlApi(Testnet testnet, TestnetSettings settings) {
         this.testnet = testnet;
         this.payer = new Payer(testnet, settings);
-        this.authorization =
-                ("Bearer " + settings.credentials().token()).getBytes(StandardCharsets.UTF_8);
+        this.token = settings.credentials().token();
     }
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            Reply reply = reply(exchange);
-            byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", reply.type());
-            if (reply.status() == 401) {
-                exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
-            }
-            exchange.sendResponseHeaders(reply.status(), body.length);
-            exchange.getResponseBody().write(body);
+            Exchanges.send(exchange, reply(exchange), OutputStream::write);
         }
     }
 
-    private Reply reply(HttpExchange exchange) {
+    private HttpReply reply(HttpExchange exchange) {
         try {
             return route(exchange);
         } catch (CommandException e) {
-            return Reply.error(status(e.exitCode()), e.getMessage());
+            return HttpReply.error(status(e.exitCode()), e.getMessage());
         } catch (WalletException e) {
-            return Reply.error(400, e.getMessage());
+            return HttpReply.error(400, e.getMessage());
         } catch (RpcException e) {
-            return Reply.error(503, e.getMessage());
+            return HttpReply.error(503, e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Reply.error(503, "the testnet is stopping");
+            return HttpReply.error(503, "the testnet is stopping");
         } catch (IOException | RuntimeException e) {
             LOG.error("{} failed", exchange.getRequestURI(), e);
-            return Reply.error(500, e.toString());
+            return HttpReply.error(500, e.toString());
         }
     }
 
@@ -104,17 +88,19 @@ final class ControlApi implements HttpHandler {
         };
     }
 
-    private Reply route(HttpExchange exchange)
+    private HttpReply route(HttpExchange exchange)
             throws IOException, InterruptedException, RpcException, WalletException {
         String path = exchange.getRequestURI().getPath();
         String request = exchange.getRequestMethod() + " " + path;
         if (request.equals("GET /health")) {
             return testnet.problem()
-                    .map(problem -> Reply.error(503, problem))
-                    .orElseGet(() -> Reply.json(200, Map.of("healthy", true)));
+                    .map(problem -> HttpReply.error(503, problem))
+                    .orElseGet(() -> HttpReply.of(JSON.createObjectNode().put("healthy", true)));
         }
-        if (!isAuthorized(exchange)) {
-            return Reply.error(401, "send the testnet's token: \"Authorization: Bearer TOKEN\"");
+        if (!Exchanges.hasBearerToken(exchange, token)) {
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
+            return HttpReply.error(
+                    401, "send the testnet's token: \"Authorization: Bearer TOKEN\"");
         }
         Matcher masternode = MASTERNODE.matcher(path);
         if (masternode.matches()) {
@@ -141,15 +127,15 @@ final class ControlApi implements HttpHandler {
         };
     }
 
-    private Reply control(String masternode, String action, String request) {
+    private HttpReply control(String masternode, String action, String request) {
         switch (action) {
             case "POST /stop" -> testnet.stop(masternode);
             case "POST /kill" -> testnet.kill(masternode);
             case "POST /start" -> testnet.start(masternode);
             case "GET /log" -> {
                 Path log = testnet.network().masternode(masternode).log();
-                return new Reply(
-                        200, "text/plain; charset=utf-8", StateFiles.readText(log).orElse(""));
+                return new HttpReply.Text(
+                        "text/plain; charset=utf-8", StateFiles.readText(log).orElse(""));
             }
             default -> throw noRoute(request);
         }
@@ -161,14 +147,7 @@ final class ControlApi implements HttpHandler {
                 "there is no %s; the routes are %s".formatted(request, ROUTES));
     }
 
-    private boolean isAuthorized(HttpExchange exchange) {
-        String given =
-                Objects.requireNonNullElse(
-                        exchange.getRequestHeaders().getFirst("Authorization"), "");
-        return MessageDigest.isEqual(authorization, given.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private Reply description() {
+    private HttpReply description() {
         String genesis =
                 StateFiles.readText(testnet.network().folder().genesis())
                         .orElseThrow(() -> CommandException.failed("the chain is being reset"));
@@ -176,20 +155,20 @@ final class ControlApi implements HttpHandler {
                 JSON.createObjectNode().put("chainId", Genesis.parse(genesis).hash().toHex());
         description.set("accounts", JSON.valueToTree(payer.accounts()));
         description.set("masternodes", JSON.valueToTree(testnet.states()));
-        return Reply.json(200, description);
+        return HttpReply.of(description);
     }
 
-    private static Reply paid(Hash txid) {
-        return Reply.json(200, Map.of("txid", txid.toHex()));
+    private static HttpReply paid(Hash txid) {
+        return HttpReply.of(JSON.createObjectNode().put("txid", txid.toHex()));
     }
 
     private static JsonNode body(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
-        if (body.length > MAX_BODY_BYTES) {
+        Optional<byte[]> body = Exchanges.body(exchange, MAX_BODY_BYTES);
+        if (body.isEmpty()) {
             throw CommandException.badInput("the body is longer than " + MAX_BODY_BYTES + " bytes");
         }
         try {
-            return JSON.readTree(body);
+            return JSON.readTree(body.get());
         } catch (JsonProcessingException e) {
             throw CommandException.badInput("the body is not JSON: " + e.getOriginalMessage());
         }
