@@ -46,7 +46,8 @@ public final class Amounts {
      */
     public static long units(BigDecimal decimal) {
         try {
-            long units = decimal.movePointRight(DECIMALS).longValueExact();
+            // Unlike movePointRight, this does not expand a huge exponent into its digits.
+            long units = decimal.scaleByPowerOfTen(DECIMALS).longValueExact();
             if (units < 0) {
                 throw new IllegalArgumentException("an amount must not be negative: " + decimal);
             }

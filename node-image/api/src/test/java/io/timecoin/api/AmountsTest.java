@@ -3,11 +3,12 @@ package io.timecoin.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.math.BigDecimal;
 
 class AmountsTest {
     @ParameterizedTest
@@ -45,6 +46,13 @@ class AmountsTest {
             })
     void whatIsNoAmountIsRefused(String text) {
         assertThatThrownBy(() -> Amounts.units(text)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1e11", "1e500000000", "1e2147483647", "1e-500000000"})
+    void aJsonNumberWithAHugeExponentIsRefused(String number) {
+        assertThatThrownBy(() -> Amounts.units(new BigDecimal(number)))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.timecoin.console;
 
 import static io.timecoin.console.Asking.LOCAL;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
@@ -14,17 +16,20 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Blocks, transactions and addresses as the console finds them. */
 class ExplorerTest {
@@ -124,6 +129,20 @@ class ExplorerTest {
         assertThat(first.path("more").asText()).isEqualTo("/blocks/7?from=50");
         assertThat(last.path("transactions")).hasSize(20);
         assertThat(last.has("more")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3000000000", "4294967297", "99999999999999999999"})
+    void aNumberPastTheEndIsNotMistakenForASmallOne(String number) throws IOException {
+        network.results.put("getblock[7]", block(7, 120));
+        network.results.put("getblockproof[7]", proof());
+
+        Asking.Reply page = Asking.ask(console, "GET /blocks/7?from=" + number, LOCAL);
+
+        assertThat(page.status()).isEqualTo(200);
+        assertThat(page.json().path("transactions")).isEmpty();
+        assertThat(page.json().has("more")).isFalse();
+        assertThat(get("/blocks?below=" + number)).isEqualTo(get("/blocks"));
     }
 
     @Test

@@ -97,7 +97,7 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         json.set("block", block);
         List<CommitSignature> signatures = node.call(Calls.blockProof(height)).signatures();
         json.set("certificate", signers(signatures.stream().map(CommitSignature::voter).toList()));
-        int from = request.value("from").map(text -> (int) number(text)).orElse(0);
+        long from = request.value("from").map(Explorer::number).orElse(0L);
         ArrayNode shown = json.put("from", from).putArray("transactions");
         all.valueStream().skip(from).limit(TRANSACTIONS).forEach(shown::add);
         if (from + shown.size() < all.size()) {
@@ -285,7 +285,11 @@ record Explorer(NetworkSnapshot snapshot, RpcClient node) {
         return HASH.matcher(text).matches();
     }
 
+    /** Parses a paging parameter. A number that is too long is past the end of any list; other text counts as 0. */
     private static long number(String text) {
-        return isHeight(text) ? Long.parseLong(text) : 0;
+        if (isHeight(text)) {
+            return Long.parseLong(text);
+        }
+        return text.matches("[0-9]+") ? Long.MAX_VALUE : 0;
     }
 }
