@@ -4,29 +4,25 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.timenet.command.option.NetworkOption;
-import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet endorse}, which edits {@code spec.endorse}. */
 @Command(
         name = "endorse",
         description =
                 "Makes a network's voters vote to seat another owner's masternodes. Restarts nothing.")
-final class Endorse implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final PlatformOption on = new PlatformOption();
-    @Mixin private final NetworkOption network = new NetworkOption();
+final class Endorse extends NetworkCommand {
 
     @Parameters(
             arity = "1..*",
@@ -40,24 +36,22 @@ final class Endorse implements Callable<Integer> {
     private boolean withdraw;
 
     Endorse(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
-    public Integer call() throws IOException {
+    protected int run(Platform platform) throws IOException {
         List<String> ids = EndorsementChange.parse(nodeIds);
-        try (Platform platform = on.open(context)) {
-            NetworkClient client = platform.network(network.name());
-            TimeNetwork desired = client.desired();
-            EndorsementChange change =
-                    withdraw
-                            ? EndorsementChange.withdraw(desired.getSpec(), client.status(), ids)
-                            : EndorsementChange.endorse(desired.getSpec(), client.status(), ids);
-            if (!change.endorsed().equals(desired.getSpec().endorse())) {
-                store(client, new ManifestLoader().withEndorsed(desired, change.endorsed()));
-            }
-            change.report().forEach(context.terminal()::print);
+        NetworkClient client = platform.network(network.name());
+        TimeNetwork desired = client.desired();
+        EndorsementChange change =
+                withdraw
+                        ? EndorsementChange.withdraw(desired.getSpec(), client.status(), ids)
+                        : EndorsementChange.endorse(desired.getSpec(), client.status(), ids);
+        if (!change.endorsed().equals(desired.getSpec().endorse())) {
+            store(client, new ManifestLoader().withEndorsed(desired, change.endorsed()));
         }
+        change.report().forEach(context.terminal()::print);
         return ExitCode.OK.number();
     }
 

@@ -44,11 +44,11 @@ record ManagedRecovery(CliContext context, NetworkClient network, WaitLimit limi
             throws IOException, InterruptedException {
         TimeNetwork wanted = new ManifestLoader().withImage(without(lost), image);
         network.require(ImageReference.parse(image));
-        Set<String> told = Set.copyOf(network.events());
+        Set<String> earlierEvents = Set.copyOf(network.events());
         change(wanted);
         if (network.status().failedRevision() != null || !image.equals(network.status().image())) {
-            new NetworkWait(context, network, WaitCondition.image(image), told)
-                    .await(limit, _ -> {});
+            new NetworkWait(context, network, WaitCondition.image(image), earlierEvents)
+                    .await(limit, () -> {});
         }
     }
 

@@ -1,10 +1,10 @@
 package io.timecoin.timenet.command;
 
+import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.timenet.command.option.NetworkOption;
-import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.RemoteOption;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.platform.Platform;
@@ -12,28 +12,26 @@ import io.timecoin.timenet.recovery.RecoveryOptions;
 import io.timecoin.timenet.recovery.RecoveryRun;
 import io.timecoin.timenet.recovery.RecoveryTarget;
 import io.timecoin.timenet.recovery.UnmanagedNodes;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Implements {@code timenet recover}, which continues a chain that has permanently lost its quorum. */
 @Command(
         name = "recover",
         description =
                 "Continues a chain that has lost its quorum for good, with the surviving voters. Repeat the command to resume it. See docs/disaster-recovery.md.")
-final class Recover implements Callable<Integer> {
+final class Recover extends NetworkCommand {
 
-    private final CliContext context;
-    @Mixin private final PlatformOption on = new PlatformOption();
-    @Mixin private final NetworkOption network = new NetworkOption();
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
     @Option(
@@ -93,11 +91,11 @@ final class Recover implements Callable<Integer> {
     private List<Path> cookies = new ArrayList<>();
 
     Recover(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected int run(Platform platform) throws IOException, InterruptedException {
         if (withdraw && (dryRun || !lost.isEmpty() || image.isPresent() || file.isPresent())) {
             throw CommandException.badInput(
                     "--withdraw takes no --lost, --dry-run, --image or --file");
@@ -105,23 +103,12 @@ final class Recover implements Callable<Integer> {
         if (urls.size() != cookies.size()) {
             throw CommandException.badInput("give one --rpc-cookie for each --rpc-url");
         }
-        if (urls.isEmpty()) {
-            try (Platform platform = on.open(context)) {
-                return run(
-                        new ManagedRecovery(
-                                context, platform.network(network.name()), timeout.limit()));
-            }
-        }
-        return run(
-                new UnmanagedNodes(
-                        IntStream.range(0, urls.size())
-                                .mapToObj(index ->
-                                        RemoteOption.access(
-                                                urls.get(index), Optional.of(cookies.get(index))))
-                                .toList()));
-    }
-
-    private int run(RecoveryTarget target) throws IOException, InterruptedException {
+        RecoveryTarget target =
+                urls.isEmpty()
+                        ? new ManagedRecovery(
+                                context, platform.network(network.name()), timeout.limit())
+                        : new UnmanagedNodes(
+                                IntStream.range(0, urls.size()).mapToObj(this::access).toList());
         RecoveryOptions options =
                 new RecoveryOptions(
                         lost, image, file, dryRun, acceptLoss, confirmed, timeout.limit().time());
@@ -133,5 +120,9 @@ final class Recover implements Callable<Integer> {
             recovery.run();
         }
         return ExitCode.OK.number();
+    }
+
+    private NodeAccess access(int index) {
+        return RemoteOption.access(urls.get(index), Optional.of(cookies.get(index)));
     }
 }

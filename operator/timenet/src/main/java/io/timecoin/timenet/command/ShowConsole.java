@@ -4,8 +4,7 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.console.Console;
-import io.timecoin.timenet.command.option.NetworkOption;
-import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.kubernetes.ForwardedConsole;
 import io.timecoin.timenet.kubernetes.KubernetesPlatform;
 import io.timecoin.timenet.local.ConsoleView;
@@ -13,14 +12,14 @@ import io.timecoin.timenet.local.ServedConsole;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 
 /** Implements {@code timenet console}, which prints the web console's URL and forwards or serves it if needed. */
 @Command(
@@ -29,10 +28,7 @@ import picocli.CommandLine.Parameters;
                 "Prints the address of a network's web console. It includes a key that allows "
                         + "pausing and rolling back rollouts. For a cluster, forwards the port until "
                         + "interrupted.")
-final class ShowConsole implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final NetworkOption network = new NetworkOption();
-    @Mixin private final PlatformOption on = new PlatformOption();
+final class ShowConsole extends NetworkCommand {
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "The network, as with -n.")
     private Optional<String> name = Optional.empty();
@@ -45,17 +41,15 @@ final class ShowConsole implements Callable<Integer> {
     private Optional<Integer> port = Optional.empty();
 
     ShowConsole(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        try (Platform platform = on.open(context)) {
-            if (platform instanceof KubernetesPlatform cluster) {
-                forward(cluster);
-            } else {
-                showLocal();
-            }
+    protected int run(Platform platform) throws IOException, InterruptedException {
+        if (platform instanceof KubernetesPlatform cluster) {
+            forward(cluster);
+        } else {
+            showLocal();
         }
         return ExitCode.OK.number();
     }

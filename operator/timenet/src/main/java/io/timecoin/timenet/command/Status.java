@@ -5,29 +5,22 @@ import io.timecoin.cli.Format;
 import io.timecoin.cli.Screen;
 import io.timecoin.cli.Terminal.Capabilities;
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
-import io.timecoin.timenet.command.option.NetworkOption;
-import io.timecoin.timenet.command.option.PlatformOption;
-import io.timecoin.timenet.command.watch.NetworkWait;
+import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.output.NetworkScreen;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
-import java.time.Duration;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
+import java.time.Duration;
 
 /** Implements {@code timenet status}, which prints or watches a network's status. */
 @Command(name = "status", description = "Shows a network's status and any unhealthy conditions.")
-final class Status implements Callable<Integer> {
+final class Status extends NetworkCommand {
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
-
-    private final CliContext context;
-    @Mixin private final PlatformOption on = new PlatformOption();
-    @Mixin private final NetworkOption network = new NetworkOption();
 
     @Option(names = "--watch", description = "Refresh every second.")
     private boolean watch;
@@ -38,26 +31,24 @@ final class Status implements Callable<Integer> {
     private Format format = Format.TEXT;
 
     Status(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
-    public Integer call() throws InterruptedException {
-        try (Platform platform = on.open(context)) {
-            NetworkClient shown = platform.network(network.name());
-            if (watch && format == Format.TEXT && context.terminal().canRedraw()) {
-                watch(shown);
-            }
-            ExitCode code = show(shown);
-            while (watch && !context.terminal().out().checkError()) {
-                Thread.sleep(REFRESH_INTERVAL);
-                if (context.terminal().canRedraw()) {
-                    context.terminal().out().print(CLEAR_SCREEN);
-                }
-                code = show(shown);
-            }
-            return code.number();
+    protected int run(Platform platform) throws InterruptedException {
+        NetworkClient shown = platform.network(network.name());
+        if (watch && format == Format.TEXT && context.terminal().canRedraw()) {
+            watch(shown);
         }
+        ExitCode code = show(shown);
+        while (watch && !context.terminal().out().checkError()) {
+            Thread.sleep(REFRESH_INTERVAL);
+            if (context.terminal().canRedraw()) {
+                context.terminal().out().print(CLEAR_SCREEN);
+            }
+            code = show(shown);
+        }
+        return code.number();
     }
 
     /** Redraws the screen until the command is interrupted or the network is deleted. */
@@ -81,15 +72,9 @@ final class Status implements Callable<Integer> {
 
     private ExitCode show(NetworkClient shown) {
         switch (format) {
-            case TEXT -> NetworkWait.overview(shown).lines().forEach(context.terminal()::print);
-            case JSON -> context.terminal().print(json(shown));
+            case TEXT -> shown.report().lines().forEach(context.terminal()::print);
+            case JSON -> context.terminal().print(TimeNetworkCodec.toJson(shown.resource()));
         }
         return shown.unmanagedReason().isEmpty() ? ExitCode.OK : ExitCode.NOT_FOUND;
-    }
-
-    private static String json(NetworkClient shown) {
-        TimeNetwork whole = shown.desired();
-        whole.setStatus(shown.effectiveStatus());
-        return TimeNetworkCodec.toJson(whole);
     }
 }

@@ -1,6 +1,7 @@
 package io.timecoin.timenet.command;
 
 import io.timecoin.cli.CommandException;
+import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
@@ -18,6 +19,11 @@ import io.timecoin.timenet.kubernetes.CurrentCluster;
 import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -28,9 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Implements {@code timenet up}, which creates, updates or resumes a network. */
 @Command(
@@ -103,46 +106,43 @@ final class Up implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
         CurrentCluster cluster = new CurrentCluster(install, registry);
-        if (dryRun) {
-            try (Platform platform = on.open(context, portBase, advertised, zones, cluster)) {
-                return new PlanPrinter(context, format).show(platform, file, network.name());
-            }
+        try (Platform platform = on.open(context, portBase, advertised, zones, cluster)) {
+            return dryRun
+                    ? new PlanPrinter(context, format).show(platform, file, network.name())
+                    : apply(platform);
         }
+    }
+
+    private int apply(Platform platform) throws IOException, InterruptedException {
         WaitLimit limit = timeout.limit();
         Instant start = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        try (Platform platform = on.open(context, portBase, advertised, zones, cluster)) {
-            Optional<NetworkClient> resumed =
-                    file.isGiven() ? Optional.empty() : platform.resume(network.name());
-            if (resumed.isPresent()) {
-                NetworkClient running = resumed.get();
-                context.terminal()
-                        .printErr(
-                                "network %s resumes unchanged; timenet up FILE applies a manifest"
-                                        .formatted(running.name()));
-                return awaitNetwork(running, WaitCondition.running(running.status()), start, limit);
-            }
-            NetworkClient running =
-                    platform.createOrUpdate(
-                            file.read(context, network.name()), file.path(context).toString());
-            return awaitNetwork(
-                    running, WaitCondition.spec(running.desired().getSpec()), start, limit);
+        Optional<NetworkClient> resumed =
+                file.isGiven() ? Optional.empty() : platform.resume(network.name());
+        if (resumed.isPresent()) {
+            NetworkClient running = resumed.get();
+            context.terminal()
+                    .printErr(
+                            "network %s resumes unchanged; timenet up FILE applies a manifest"
+                                    .formatted(running.name()));
+            return awaitNetwork(running, WaitCondition.running(running.status()), start, limit);
         }
+        NetworkClient running =
+                platform.createOrUpdate(
+                        file.read(context, network.name()), file.path(context).toString());
+        return awaitNetwork(running, WaitCondition.spec(running.desired().getSpec()), start, limit);
     }
 
     private int awaitNetwork(
             NetworkClient running, WaitCondition condition, Instant start, WaitLimit limit)
             throws InterruptedException {
-        int exitCode =
+        NetworkWait wait =
                 new NetworkWait(
-                                progress(),
-                                running,
-                                condition,
-                                eventsBefore(start, running.events()))
-                        .await(limit, NetworkWait::printOverview);
+                        progress(), running, condition, eventsBefore(start, running.events()));
+        wait.await(limit, wait::printOverview);
         if (format == Format.JSON) {
             context.terminal().print(StateFiles.toJson(running.access()));
         }
-        return exitCode;
+        return ExitCode.OK.number();
     }
 
     /** With JSON output, progress goes to standard error. */

@@ -34,9 +34,7 @@ public record ConsoleView(LocalNetwork network) implements WatchedNetwork {
 
     @Override
     public TimeNetwork resource() {
-        TimeNetwork whole = network.desired();
-        whole.setStatus(network.effectiveStatus());
-        return whole;
+        return network.resource();
     }
 
     @Override

@@ -1,16 +1,16 @@
 package io.timecoin.timenet.platform;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.timenet.load.Funds;
+import io.timecoin.timenet.output.NetworkReport;
 import io.timecoin.timenet.output.ResourceText;
 import io.timecoin.timenet.output.StatusLines;
+
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +46,7 @@ public interface NetworkClient {
         if (unmanagedReason().isPresent()) {
             return started() == 0 ? "down" : "unsupervised";
         }
-        return ResourceText.of(requireNonNullElse(status().phase(), Phase.PENDING));
+        return ResourceText.of(new HealthSummary(status()).phase());
     }
 
     /** Returns the status, without its stale health data if the network is unmanaged. */
@@ -54,6 +54,18 @@ public interface NetworkClient {
         return unmanagedReason()
                 .map(why -> StatusLines.withoutHealth(status(), why))
                 .orElseGet(this::status);
+    }
+
+    /** Returns the desired state with its effective status. */
+    default TimeNetwork resource() {
+        TimeNetwork resource = desired();
+        resource.setStatus(effectiveStatus());
+        return resource;
+    }
+
+    /** Returns the output of {@code timenet status}. */
+    default NetworkReport report() {
+        return new NetworkReport(name(), displayState(), effectiveStatus(), table());
     }
 
     /** Counts the masternodes that have a running process. */

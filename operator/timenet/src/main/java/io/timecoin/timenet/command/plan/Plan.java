@@ -3,10 +3,9 @@ package io.timecoin.timenet.command.plan;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.ManifestArgument;
-import io.timecoin.timenet.command.option.NetworkOption;
-import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.platform.Platform;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,10 +25,8 @@ import picocli.CommandLine.Option;
             "3:there is no such network or image",
             "6:the plan could not be written",
         })
-public final class Plan implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final PlatformOption on = new PlatformOption();
-    @Mixin private final NetworkOption network = new NetworkOption();
+public final class Plan extends NetworkCommand {
+
     @Mixin private final ManifestArgument file = new ManifestArgument();
 
     @Option(
@@ -38,13 +35,11 @@ public final class Plan implements Callable<Integer> {
     private Format format = Format.TEXT;
 
     public Plan(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
-    public Integer call() {
-        try (Platform platform = on.open(context)) {
-            return new PlanPrinter(context, format).show(platform, file, network.name());
-        }
+    protected int run(Platform platform) {
+        return new PlanPrinter(context, format).show(platform, file, network.name());
     }
 }

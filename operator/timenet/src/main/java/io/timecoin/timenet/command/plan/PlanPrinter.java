@@ -4,10 +4,13 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.context.CliContext;
+import io.timecoin.cli.context.StateFiles;
+import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
+
 import java.util.Optional;
 
 /** Computes and prints the plan for {@code timenet plan} and {@code timenet up --dry-run}. */
@@ -31,19 +34,14 @@ public record PlanPrinter(CliContext context, Format format) {
         return change.hasChanges() ? CHANGES : ExitCode.OK.number();
     }
 
-    private static ProposedChange proposeResume(NetworkClient network) {
-        return ProposedChange.of(
-                Optional.of(network.desired()),
-                network.desired(),
-                network.forecast(network.desired()));
-    }
-
     private ProposedChange propose(
             Platform platform, ManifestArgument file, Optional<String> name) {
         Optional<NetworkClient> known = file.isGiven() ? Optional.empty() : platform.find(name);
-        return known.map(PlanPrinter::proposeResume)
-                .orElseGet(() ->
-                        platform.propose(file.read(context, name), file.path(context).toString()));
+        if (known.isEmpty()) {
+            return platform.propose(file.read(context, name), file.path(context).toString());
+        }
+        TimeNetwork desired = known.get().desired();
+        return ProposedChange.of(Optional.of(desired), desired, known.get().forecast(desired));
     }
 
     /** Maps invalid input to exit code 1, because 2 means that there are changes. */
@@ -57,7 +55,7 @@ public record PlanPrinter(CliContext context, Format format) {
     private void print(PlanReport report) {
         switch (format) {
             case TEXT -> report.lines().forEach(context.terminal()::print);
-            case JSON -> context.terminal().print(report.json());
+            case JSON -> context.terminal().print(StateFiles.toJson(report));
         }
     }
 }

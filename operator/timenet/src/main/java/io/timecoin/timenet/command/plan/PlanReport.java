@@ -1,14 +1,12 @@
 package io.timecoin.timenet.command.plan;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.timecoin.crds.v1alpha1.TimeSpan;
 import io.timecoin.crds.v1alpha1.spec.RolloutStrategy;
 import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.timenet.output.ResourceText;
 import io.timecoin.timenet.platform.ProposedChange;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,12 +43,6 @@ public record PlanReport(
         List<String> held,
         List<String> permanent,
         List<String> stopped) {
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .defaultPropertyInclusion(
-                            JsonInclude.Value.construct(
-                                    JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS))
-                    .build();
 
     /**
      * Masternodes that restart together.
@@ -113,15 +105,6 @@ public record PlanReport(
 
     private static TimeSpan rounded(ChangePlan.Estimate estimate) {
         return TimeSpan.ofSeconds(Math.max(1, estimate.time().toSeconds()));
-    }
-
-    /** Returns the report as pretty-printed JSON. */
-    public String json() {
-        try {
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a record of texts is JSON", e);
-        }
     }
 
     /** Returns the report as human-readable lines. */

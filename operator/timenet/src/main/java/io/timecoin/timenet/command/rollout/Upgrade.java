@@ -4,26 +4,25 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.timenet.command.option.NetworkOption;
-import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
+import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
-import java.io.IOException;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
+import java.io.IOException;
 
 /** Implements {@code timenet upgrade}, which rolls out another image in waves. */
 @Command(
         name = "upgrade",
         description = "Upgrades a network's masternodes to another image in gated waves.")
-public final class Upgrade implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final PlatformOption on = new PlatformOption();
-    @Mixin private final NetworkOption network = new NetworkOption();
+public final class Upgrade extends NetworkCommand {
+
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
     @Option(
@@ -35,30 +34,24 @@ public final class Upgrade implements Callable<Integer> {
     private String image = "";
 
     public Upgrade(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        try (Platform platform = on.open(context)) {
-            return upgrade(platform.network(network.name()));
-        }
-    }
-
-    private int upgrade(NetworkClient running) throws IOException, InterruptedException {
+    protected int run(Platform platform) throws IOException, InterruptedException {
+        NetworkClient running = platform.network(network.name());
         TimeNetwork wanted = new ManifestLoader().withImage(running.desired(), image);
         running.require(ImageReference.parse(image));
-        ImageChange change = new ImageChange(context, running);
-        if (change.isNoOp(image)) {
+        TimeNetworkStatus status = running.status();
+        boolean isWanted = running.desired().getSpec().image().equals(image);
+        if (isWanted && image.equals(status.image()) && status.failedRevision() == null) {
             context.terminal()
                     .print(
-                            "network "
-                                    + running.name()
-                                    + " runs "
-                                    + image
-                                    + " already: nothing to do");
-            return ExitCode.OK.number();
+                            "network %s runs %s already: nothing to do"
+                                    .formatted(running.name(), image));
+        } else {
+            new RolloutControl(context, running, timeout.limit()).changeImage(wanted);
         }
-        return change.apply(wanted, timeout.limit());
+        return ExitCode.OK.number();
     }
 }

@@ -4,43 +4,77 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.status.RolloutRecord;
 import io.timecoin.crds.v1alpha1.status.StableRevision;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.platform.health.HealthSummary;
-import io.timecoin.timenet.output.NetworkReport;
+import io.timecoin.operator.rollout.reconcile.EventReason;
+import io.timecoin.timenet.output.FirstStartNotice;
+import io.timecoin.timenet.output.Progress;
+import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/**
- * Waits for a network to reach the requested state, and maps the outcome to a message and an exit code.
- *
- * @param earlierEvents events from before the change, which are not printed
- */
-public record NetworkWait(
-        CliContext context,
-        NetworkClient network,
-        WaitCondition condition,
-        Set<String> earlierEvents) {
-    public NetworkWait {
-        earlierEvents = Set.copyOf(earlierEvents);
+/** Waits for a network to reach the requested state, and prints its progress and events meanwhile. */
+public final class NetworkWait {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    /** How long to wait for a rollout's final event, which the operator may have failed to write. */
+    private static final Duration FINAL_EVENT_TIMEOUT = Duration.ofSeconds(10);
+
+    private final CliContext context;
+    private final NetworkClient network;
+    private final WaitCondition condition;
+    private final Instant since;
+    private final Progress progress;
+    private final Set<String> eventsShown;
+
+    /** Whether a wave event has been printed, but not yet the end of its rollout. */
+    private boolean finalEventPending;
+
+    private boolean usableNoticeShown;
+
+    /**
+     * Creates a wait whose timeout starts now.
+     *
+     * @param earlierEvents events from before the change, which are not printed
+     */
+    public NetworkWait(
+            CliContext context,
+            NetworkClient network,
+            WaitCondition condition,
+            Set<String> earlierEvents) {
+        this.context = context;
+        this.network = network;
+        this.condition = condition;
+        this.since = context.clock().instant();
+        this.progress = new Progress(context.terminal());
+        this.eventsShown = new HashSet<>(earlierEvents);
     }
 
     /**
-     * Waits for the outcome.
+     * Waits for the outcome. Interrupting the command does not cancel the change.
      *
-     * @param success prints the result once the state is reached
-     * @return the success exit code
+     * @param onSuccess prints the result once the state is reached
      * @throws CommandException if the change fails, is superseded or times out
      */
-    public int await(WaitLimit limit, Consumer<NetworkWait> success) throws InterruptedException {
-        String goesOn = backgroundNotice(network.arguments(), network.desired(), network.status());
-        switch (new ProgressWatcher(context, network, condition, earlierEvents)
-                .watch(limit, goesOn)) {
-            case Outcome.Done _ -> success.accept(this);
+    public void await(WaitLimit limit, Runnable onSuccess) throws InterruptedException {
+        String notice = backgroundNotice(network.arguments(), network.desired(), network.status());
+        Thread interrupted = new Thread(() -> progress.printLine(notice));
+        Runtime.getRuntime().addShutdownHook(interrupted);
+        Outcome outcome;
+        try {
+            outcome = pollUntilDone(limit);
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(interrupted);
+            progress.clear();
+        }
+        switch (outcome) {
+            case Outcome.Done _ -> onSuccess.run();
             case Outcome.Held held -> {
                 context.terminal().printErr(held.reason());
                 printOverview();
@@ -56,9 +90,8 @@ public record NetworkWait(
                             ExitCode.TIMED_OUT,
                             "not done after %d s; %s. Waiting for %s"
                                     .formatted(
-                                            late.after().toSeconds(), goesOn, late.waitingFor()));
+                                            late.after().toSeconds(), notice, late.waitingFor()));
         }
-        return ExitCode.OK.number();
     }
 
     /**
@@ -82,32 +115,87 @@ public record NetworkWait(
     }
 
     public void printOverview() {
-        overview(network).lines().forEach(context.terminal()::print);
+        network.report().lines().forEach(context.terminal()::print);
         context.terminal().print("");
         context.terminal().print(network.hint());
     }
 
-    /** Prints a summary of the rollout since the given status, then the network overview. */
-    public void printChange(TimeNetworkStatus before) {
-        TimeNetworkStatus now = network.status();
-        context.terminal()
-                .print(
-                        "all masternodes run "
-                                + now.image()
-                                + "; heights "
-                                + new HealthSummary(before).height()
-                                + " to "
-                                + new HealthSummary(now).height()
-                                + ", missed slots: "
-                                + now.history().stream()
-                                        .findFirst()
-                                        .map(RolloutRecord::missedSlots)
-                                        .orElse(0L));
-        overview(network).lines().forEach(context.terminal()::print);
+    private Outcome pollUntilDone(WaitLimit limit) throws InterruptedException {
+        Instant end = since.plus(limit.time());
+        while (true) {
+            TimeNetwork desired = network.desired();
+            TimeNetworkStatus status = network.status();
+            showEvents(status);
+            boolean current = network.isObservedSince(since);
+            Optional<Outcome> outcome =
+                    condition
+                            .superseded(desired)
+                            .or(() ->
+                                    current
+                                            ? condition.reached(
+                                                    desired, status, network.hasNoStoppedNodes())
+                                            : Optional.empty());
+            if (outcome.isPresent()) {
+                showLastEvents(status);
+                return outcome.get();
+            }
+            end = limit.extendDeadline(end, status);
+            if (context.clock().instant().isAfter(end)) {
+                return new Outcome.TimedOut(
+                        Duration.between(since, end), StatusLines.waitingFor(status));
+            }
+            Optional<String> unmanaged = network.unmanagedReason();
+            if (unmanaged.isPresent()) {
+                return new Outcome.Failed(unmanaged.get());
+            }
+            if (current) {
+                showUsable(desired, status);
+                progress.show(
+                        StatusLines.progress(network.started(), network.masternodes(), status));
+            }
+            // Poll large networks less often: their status takes more CPU to parse.
+            Thread.sleep(POLL_INTERVAL.multipliedBy(1 + status.members().size() / 10));
+        }
     }
 
-    public static NetworkReport overview(NetworkClient network) {
-        return new NetworkReport(
-                network.name(), network.displayState(), network.effectiveStatus(), network.table());
+    private void showUsable(TimeNetwork desired, TimeNetworkStatus status) {
+        if (!usableNoticeShown) {
+            Optional<String> line =
+                    FirstStartNotice.usable(desired.getSpec(), status, context.clock().instant());
+            line.ifPresent(progress::printLine);
+            usableNoticeShown = line.isPresent();
+        }
+    }
+
+    /** The operator writes the final status first, and emits the event shortly afterwards. */
+    private void showLastEvents(TimeNetworkStatus status) throws InterruptedException {
+        boolean hasEnded = status.rollout() != null && status.rollout().completedAt() != null;
+        Instant end = context.clock().instant().plus(FINAL_EVENT_TIMEOUT);
+        do {
+            Thread.sleep(POLL_INTERVAL);
+            showEvents(status);
+        } while (hasEnded && finalEventPending && context.clock().instant().isBefore(end));
+    }
+
+    private void showEvents(TimeNetworkStatus status) {
+        for (String event : network.events()) {
+            if (eventsShown.add(event)) {
+                progress.printLine(StatusLines.event(event, status));
+                if (hasReason(event, EventReason.WAVE_STARTED, EventReason.WAVE_PASSED)) {
+                    finalEventPending = true;
+                } else if (hasReason(
+                        event,
+                        EventReason.ROLLOUT_COMPLETE,
+                        EventReason.ROLLED_BACK,
+                        EventReason.ROLLOUT_FAILED,
+                        EventReason.ROLLOUT_PAUSED)) {
+                    finalEventPending = false;
+                }
+            }
+        }
+    }
+
+    private static boolean hasReason(String event, EventReason... reasons) {
+        return Stream.of(reasons).anyMatch(reason -> event.contains(" " + reason.text() + ": "));
     }
 }
