@@ -152,6 +152,14 @@ class ConsoleTest {
                 .status();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"resume", "go-on"})
+    void aRolloutIsResumedByEitherName(String action) throws IOException {
+        Asking.ask(console, "POST /rollout/" + action, LOCAL, "X-Console-Key: " + KEY);
+
+        assertThat(network.changes).containsExactly(NetworkChange.RESUME);
+    }
+
     @Test
     void aRefusedChangeSaysWhy() throws IOException {
         network.refusal = Optional.of("there is nothing to go back to");

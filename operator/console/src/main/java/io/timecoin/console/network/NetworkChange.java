@@ -8,7 +8,7 @@ public enum NetworkChange {
     /** Pauses the rollout, so that no further wave begins. */
     PAUSE("pause"),
     /** Resumes a paused rollout. */
-    RESUME("go-on"),
+    RESUME("resume"),
     /** Promotes a rollout that is held at its canaries. */
     PROMOTE("promote"),
     /** Rolls back the last image change. */
@@ -20,7 +20,12 @@ public enum NetworkChange {
         this.text = text;
     }
 
-    /** Returns the operation with this name in a request path. */
+    /** Returns its name in request paths, and in requests to the operator. */
+    public String text() {
+        return text;
+    }
+
+    /** Returns the operation with this name. */
     public static Optional<NetworkChange> of(String text) {
         return Arrays.stream(values()).filter(change -> change.text.equals(text)).findFirst();
     }

@@ -60,14 +60,14 @@ public record Pages(WatchedNetwork network, SnapshotCache snapshots, SampleHisto
 
     @Override
     public HttpReply post(PageRequest request) throws IOException {
+        // Earlier releases knew resume only as go-on.
+        String action = request.part(1).equals("go-on") ? "resume" : request.part(1);
         Optional<NetworkChange> change =
-                request.part(0).equals("rollout")
-                        ? NetworkChange.of(request.part(1))
-                        : Optional.empty();
+                NetworkChange.of(action).filter(_ -> request.part(0).equals("rollout"));
         if (change.isEmpty()) {
             return HttpReply.error(
                     404,
-                    "POST to /rollout/pause, /rollout/go-on, /rollout/promote or /rollout/roll-back");
+                    "POST to /rollout/pause, /rollout/resume, /rollout/promote or /rollout/roll-back");
         }
         try {
             network.change(change.get());

@@ -1,6 +1,6 @@
 // Charts of the network's last 24 hours.
 import {html} from "./lib/lit-html.js";
-import {verdict} from "./words.js";
+import {verdict} from "./common.js";
 
 export const title = "Charts";
 

@@ -1,6 +1,6 @@
 // Every pair of masternodes, as a matrix.
 import {html} from "./lib/lit-html.js";
-import {count, span, verdict} from "./words.js";
+import {count, span, verdict} from "./common.js";
 
 export const title = "Connections";
 
@@ -13,7 +13,7 @@ const age = pair => span((Date.now() - new Date(pair.since)) / 1000);
 
 const trip = ({rttMillis}) => rttMillis === undefined ? "no ping yet" : `${rttMillis < 10 ? rttMillis : Math.round(rttMillis)} ms`;
 
-function words(pair) {
+function describe(pair) {
   if (!pair.connected) return `${pair.one} and ${pair.other} have no connection: ${pair.why}.`;
   return `${pair.one} and ${pair.other}: connected for ${age(pair)}, ${pair.dialledBy} dialled, round trip ${trip(pair)}, ${pair.encrypted ? "encrypted" : "not encrypted"}.`;
 }
@@ -24,7 +24,7 @@ const sign = pair => !pair.connected ? "×" : pair.dialledBy === pair.one ? "←
 /** One line for each reason: a masternode that is down would fill the page otherwise. */
 function reasons(missing) {
   const groups = Map.groupBy(missing, pair => pair.why);
-  const lines = [...groups].map(([why, pairs]) => pairs.length === 1 ? words(pairs[0]) : `${why}: ${pairs.length} connections are missing.`);
+  const lines = [...groups].map(([why, pairs]) => pairs.length === 1 ? describe(pairs[0]) : `${why}: ${pairs.length} connections are missing.`);
   const shown = lines.slice(0, 10);
   return html`<ul id="missing" class="missing">${shown.map(line => html`<li>${line}</li>`)}
     ${lines.length > shown.length ? html`<li>and ${lines.length - shown.length} more</li>` : ""}</ul>`;
@@ -66,7 +66,7 @@ function matrix({masternodes, pairs}, redraw) {
       <th scope="row">${name}</th>
       ${masternodes.slice(0, row).map(() => {
         const pair = pairs[index];
-        return html`<td data-pair=${index++} class=${kind(pair)} tabindex=${id(pair) === focused ? 0 : -1} aria-label=${words(pair)}>${small && pair.connected ? "" : sign(pair)}${large ? details(pair) : ""}</td>`;
+        return html`<td data-pair=${index++} class=${kind(pair)} tabindex=${id(pair) === focused ? 0 : -1} aria-label=${describe(pair)}>${small && pair.connected ? "" : sign(pair)}${large ? details(pair) : ""}</td>`;
       })}
       <td class="self">${small ? "" : html`<span aria-hidden="true">${name}</span>`}</td>
     </tr>`)}</tbody>
@@ -82,7 +82,7 @@ export function view(page, redraw) {
       <h2><span id="established">${page.pairs.length - missing.length}</span> of ${count(page.pairs.length, "connection")}</h2>
       ${missing.length === 0 ? "" : reasons(missing)}
       ${page.pairs.length === 0 ? html`<p>A single masternode has no connections.</p>` : matrix(page, redraw)}
-      <p id="pair" class="pair">${now ? words(now) : "Hover over a pair, or use the arrow keys, to see its direction, age and round-trip time."}</p>
+      <p id="pair" class="pair">${now ? describe(now) : "Hover over a pair, or use the arrow keys, to see its direction, age and round-trip time."}</p>
       <p class="legend quiet"><span class="swatch there"></span> encrypted <span class="swatch open"></span> not encrypted <span class="swatch missing"></span> missing
         ${page.masternodes.length > 24 ? "" : "· The arrow points to the node that was dialled."}</p>
     </section>`;

@@ -1,6 +1,6 @@
 // Blocks, transactions, addresses and masternodes.
 import {html} from "./lib/lit-html.js";
-import {blockLink, count, fact, hashLink, mark, masternodeLink, moment, span, time} from "./words.js";
+import {blockLink, count, fact, hashLink, mark, masternodeLink, moment, span, time} from "./common.js";
 
 const pages = (newer, older, names) => newer || older ? html`<nav class="pages" aria-label="More">
   ${newer ? html`<a href=${newer} rel="prev">${names[0]}</a>` : ""} ${older ? html`<a href=${older} rel="next">${names[1]}</a>` : ""}</nav>` : "";
@@ -40,8 +40,8 @@ export const block = {
       ${fact("Hash", html`<span class="hash" id="hash">${block.hash}</span>`)}
       ${fact("Time", moment(block.time * 1000))}
       ${fact("Reward", coins(block.reward), count(block.masternode_rewards, "masternode"))}
-      ${fact("Previous", block.height > 0 ? blockLink(block.height - 1) : "the first")}
-      ${fact("Next", block.confirmations > 1 ? blockLink(block.height + 1) : "the newest")}
+      ${fact("Previous", block.height > 0 ? blockLink(block.height - 1) : "none")}
+      ${fact("Next", block.confirmations > 1 ? blockLink(block.height + 1) : "none yet")}
     </dl>
     ${block.height > 0 ? certificate(signed) : ""}
     <section>
@@ -95,16 +95,16 @@ export const masternode = {
   view: ({name, registered, status, silence}) => html`
     <h1>${name}</h1>
     <dl class="facts">
-      ${silence ? fact("State", mark(false, "", "silent"), silence) : status ? fact("State", mark(status.readiness.ready, "ready", "not ready"), status.readiness.reason) : ""}
+      ${silence ? fact("State", mark(false, "", "unreachable"), silence) : status ? fact("State", mark(status.readiness.ready, "ready", "not ready"), status.readiness.reason) : ""}
       ${registered ? fact("Tier", registered.tier, `${registered.collateral} TIME of collateral`) : fact("Tier", "none", "not registered on the chain")}
       ${status?.version ? fact("Version", status.version, `up for ${span(status.uptimeSeconds)}`) : ""}
       ${status?.chain ? fact("Height", blockLink(status.chain.height), count(status.chain.missedSlots, "missed slot")) : ""}
       ${status?.peers ? fact("Connections", status.peers.length, `${status.handshakes.completed} of ${status.handshakes.begun} handshakes completed`) : ""}
     </dl>
-    ${registered ? html`<p>Its rewards go to <a class="hash" href=${`/addresses/${registered.wallet_address}`}>${registered.wallet_address}</a></p>` : ""}
+    ${registered ? html`<p>Reward address: <a class="hash" href=${`/addresses/${registered.wallet_address}`}>${registered.wallet_address}</a></p>` : ""}
     ${status?.peers?.length ? html`<h2>Connections</h2><div class="wide"><table>
-      <thead><tr><th scope="col">With</th><th scope="col">Dialled by</th><th scope="col">For</th><th scope="col" class="number">Round trip</th><th scope="col">Version</th></tr></thead>
+      <thead><tr><th scope="col">Peer</th><th scope="col">Dialled by</th><th scope="col">Age</th><th scope="col" class="number">Round trip</th><th scope="col">Version</th></tr></thead>
       <tbody>${status.peers.map(peer => html`<tr><th scope="row">${peer.name ? masternodeLink(peer.name) : peer.address}</th>
-        <td>${peer.direction === "Outbound" ? name : peer.name || "the other"}</td><td>${span(peer.connectedSeconds)}</td>
+        <td>${peer.direction === "Outbound" ? name : peer.name || "the peer"}</td><td>${span(peer.connectedSeconds)}</td>
         <td class="number">${peer.rttMillis === null ? "" : `${peer.rttMillis.toFixed(1)} ms`}</td><td>${peer.version}</td></tr>`)}</tbody></table></div>` : ""}`,
 };

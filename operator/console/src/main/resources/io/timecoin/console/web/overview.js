@@ -1,6 +1,6 @@
 // The start page: the network's health, recent blocks and masternodes.
 import {html} from "./lib/lit-html.js";
-import {ago, blockLink, count, fact, hashLink, mark, masternodeLink, verdict} from "./words.js";
+import {ago, blockLink, count, fact, hashLink, mark, masternodeLink, verdict} from "./common.js";
 
 export const title = "Overview";
 
@@ -25,7 +25,7 @@ function facts({status, spare, approving, masternodes}) {
 const rows = masternodes => masternodes.map(one => html`
   <tr>
     <th scope="row">${masternodeLink(one.name)}</th>
-    <td>${mark(one.ready, "ready", one.answers ? "not ready" : "silent")}${one.ready ? "" : html` <span class="quiet">${one.reason}</span>`}</td>
+    <td>${mark(one.ready, "ready", one.answers ? "not ready" : "unreachable")}${one.ready ? "" : html` <span class="quiet">${one.reason}</span>`}</td>
     <td>${one.tier}</td>
     <td>${one.version}</td>
     <td class="number">${one.answers ? one.height : ""}</td>
@@ -36,7 +36,7 @@ const rows = masternodes => masternodes.map(one => html`
 const table = masternodes => html`
   <div class="wide"><table>
     <thead><tr><th scope="col">Name</th><th scope="col">State</th><th scope="col">Tier</th><th scope="col">Version</th>
-      <th scope="col" class="number">Height</th><th scope="col">Newest block</th><th scope="col" class="number">Peers</th></tr></thead>
+      <th scope="col" class="number">Height</th><th scope="col">Latest block</th><th scope="col" class="number">Peers</th></tr></thead>
     <tbody>${rows(masternodes)}</tbody>
   </table></div>`;
 
@@ -73,7 +73,7 @@ export const view = page => html`
   ${verdict(page.verdict)}
   ${facts(page)}
   <section>
-    <h2>Newest blocks</h2>
+    <h2>Latest blocks</h2>
     <ol class="blocks">${page.blocks.slice(0, 10).map(block => html`<li>${blockLink(block.height)} <span class="hash">${block.hash.slice(0, 8)}</span></li>`)}</ol>
   </section>
   <section>

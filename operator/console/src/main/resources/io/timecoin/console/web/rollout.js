@@ -1,16 +1,16 @@
 // The rollout page: the current or last rollout, for each masternode.
 import {html} from "./lib/lit-html.js";
-import {ago, count, fact, mark, masternodeLink, moment, seconds, span, verdict} from "./words.js";
+import {ago, count, fact, mark, masternodeLink, moment, seconds, span, verdict} from "./common.js";
 
 export const title = "Rollout";
 
 /** The progress or error message of the last requested change. */
-let asked = "";
+let outcome = "";
 
 async function change(what, key, redraw) {
-  asked = "…";
+  outcome = "…";
   redraw();
-  asked = await failureOf(what, key);
+  outcome = await failureOf(what, key);
   redraw();
 }
 
@@ -35,23 +35,23 @@ function buttons(page, key, redraw) {
   const back = page.status.stable && page.status.stable.image !== page.spec.image || page.status.history?.length > 1;
   return html`<p class="buttons">
     ${paused
-      ? html`<button id="go-on" @click=${() => change("go-on", key, redraw)}>Resume</button>`
+      ? html`<button id="resume" @click=${() => change("resume", key, redraw)}>Resume</button>`
       : html`<button id="pause" @click=${() => change("pause", key, redraw)}>Pause</button>`}
     ${page.held ? html`<button id="promote" @click=${() =>
       confirm("Continue the rollout to every masternode?") && change("promote", key, redraw)}>Promote</button>` : ""}
     <button id="roll-back" ?disabled=${!back} @click=${() =>
       confirm("Roll back the last image change on every masternode?") && change("roll-back", key, redraw)}>Roll back</button>
-    <span role="status">${asked}</span></p>`;
+    <span role="status">${outcome}</span></p>`;
 }
 
 function summary({status, spec, held}) {
   const {rollout} = status;
   return html`<dl class="facts">
-    ${fact("Image", html`<span id="image">${rollout.image}</span>`, rollout.from && rollout.from !== rollout.image ? `after ${rollout.from}` : "")}
+    ${fact("Image", html`<span id="image">${rollout.image}</span>`, rollout.from && rollout.from !== rollout.image ? `from ${rollout.from}` : "")}
     ${fact("State", html`<span id="step">${rollout.step}</span>`, rollout.completedAt ? ago(rollout.completedAt) : spec.rollout?.paused ? "paused manually" : held ? `held at the canaries; waits for ${rollout.waitingFor}` : "")}
     ${fact("Wave", `${rollout.wave} of ${rollout.waves}`, rollout.completedAt ? "" : rollout.upgrading?.join(", ") ?? "")}
-    ${fact("Blocks", html`<span id="height">${status.chain?.height ?? "–"}</span>`, status.chain?.advancedAt ? `the last ${ago(status.chain.advancedAt)}` : "")}
-    ${fact("Missed slots", rollout.missedSlots ?? 0, "since it began")}
+    ${fact("Blocks", html`<span id="height">${status.chain?.height ?? "–"}</span>`, status.chain?.advancedAt ? `last block ${ago(status.chain.advancedAt)}` : "")}
+    ${fact("Missed slots", rollout.missedSlots ?? 0, "since it started")}
     ${fact("Time", span(((rollout.completedAt ? new Date(rollout.completedAt) : Date.now()) - new Date(rollout.startedAt)) / 1000), `from ${moment(rollout.startedAt)}`)}
   </dl>`;
 }
@@ -60,7 +60,7 @@ const gates = list => html`
   <h2>Gates of the wave</h2>
   <ol class="gates" aria-label="Gates of the wave">${list.map(gate => html`
     <li class=${gate.holds ? "holds" : gate.waitsFor ? "waits" : "open"}>
-      <b>${gate.name}</b> ${gate.holds ? "holds" : gate.waitsFor || "not measured yet"}</li>`)}</ol>`;
+      <b>${gate.name}</b> ${gate.holds ? "passed" : gate.waitsFor || "not measured yet"}</li>`)}</ol>`;
 
 const STATES = {done: "good", rolling: "busy", pending: "idle", unchanged: "idle"};
 
@@ -77,7 +77,7 @@ const waves = plan => html`
 const history = records => html`
   <h2>History</h2>
   <div class="wide"><table id="history">
-    <thead><tr><th scope="col">Image</th><th scope="col">Outcome</th><th scope="col">Began</th><th scope="col">Took</th>
+    <thead><tr><th scope="col">Image</th><th scope="col">Outcome</th><th scope="col">Started</th><th scope="col">Duration</th>
       <th scope="col" class="number">Waves</th><th scope="col" class="number">Missed slots</th></tr></thead>
     <tbody>${records.map(one => html`<tr>
       <th scope="row">${one.image}</th>

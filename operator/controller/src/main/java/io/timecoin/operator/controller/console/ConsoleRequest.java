@@ -2,9 +2,10 @@ package io.timecoin.operator.controller.console;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.timecoin.console.network.NetworkChange;
-import java.util.Arrays;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,7 +30,7 @@ record ConsoleRequest(String id, String action, String generation) {
 
     static ConsoleRequest of(NetworkChange change, long generation) {
         return new ConsoleRequest(
-                UUID.randomUUID().toString(), action(change), Long.toString(generation));
+                UUID.randomUUID().toString(), change.text(), Long.toString(generation));
     }
 
     /** Returns the pending request, if any. */
@@ -46,9 +47,7 @@ record ConsoleRequest(String id, String action, String generation) {
 
     /** Returns the requested change; empty for an unknown action. */
     Optional<NetworkChange> change() {
-        return Arrays.stream(NetworkChange.values())
-                .filter(change -> action(change).equals(action))
-                .findFirst();
+        return NetworkChange.of(action);
     }
 
     /** Returns the merge patch that submits this request, replacing the previous one. */
@@ -77,14 +76,5 @@ record ConsoleRequest(String id, String action, String generation) {
                 ? Optional.ofNullable(requests.getData().get(OUTCOME))
                 : Optional.of(
                         "another request has replaced this one: check the rollout, and ask again");
-    }
-
-    private static String action(NetworkChange change) {
-        return switch (change) {
-            case PAUSE -> "pause";
-            case RESUME -> "resume";
-            case PROMOTE -> "promote";
-            case ROLL_BACK -> "roll-back";
-        };
     }
 }
