@@ -326,6 +326,17 @@ class ConsoleTest {
     }
 
     @Test
+    void chartsHaveANumberForEachSample() throws IOException {
+        JsonNode charts = Asking.ask(console, "GET /charts", LOCAL).json();
+        while (charts.path("at").isEmpty()) {
+            charts = Asking.ask(console, "GET /charts", LOCAL).json();
+        }
+
+        assertThat(charts.at("/at/0").isIntegralNumber()).isTrue();
+        assertThat(charts.at("/waitedSeconds/0").isNumber()).isTrue();
+    }
+
+    @Test
     void scriptsAreSmallAndAskNoOtherHost() throws IOException {
         long bytes = 0;
         try (Stream<Path> files = Files.walk(Path.of("src/main/resources"))) {

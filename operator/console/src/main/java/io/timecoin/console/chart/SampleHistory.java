@@ -1,12 +1,16 @@
 package io.timecoin.console.chart;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.console.network.SnapshotCache;
 import io.timecoin.operator.platform.MetricsText;
 import io.timecoin.operator.platform.NodeClient;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,8 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
 
 /** Samples a network's metrics every minute while the console runs, and keeps the last 24 hours. */
 public final class SampleHistory implements AutoCloseable {
@@ -36,7 +39,6 @@ public final class SampleHistory implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("console-history").factory());
 
     public SampleHistory(SnapshotCache snapshots, Clock clock) {
-
         this.snapshots = snapshots;
         this.client = new NodeClient(clock);
     }
@@ -58,27 +60,27 @@ public final class SampleHistory implements AutoCloseable {
     }
 
     /** Takes one sample, if any masternode responds. */
-    void takeSample() throws InterruptedException {
+    private void takeSample() throws InterruptedException {
         NetworkSnapshot snapshot = snapshots.get();
-        List<MetricsText> meters = new ArrayList<>();
+        List<MetricsText> metrics = new ArrayList<>();
         for (NetworkSnapshot.Node node : snapshot.nodes()) {
-            scrape(node).ifPresent(meters::add);
+            scrape(node).ifPresent(metrics::add);
         }
-        if (!meters.isEmpty()) {
+        if (!metrics.isEmpty()) {
             add(
                     new Sample(
                             snapshot.at(),
-                            max(meters, "time_node_height"),
+                            max(metrics, "time_node_height"),
                             snapshot.highestNode()
                                     .flatMap(NetworkSnapshot.Node::status)
                                     .map(status -> status.chain().missedSlots())
                                     .orElse(0L),
-                            max(meters, "time_node_transactions_total{fate=\"finalized\"}"),
-                            max(meters, "time_node_transactions_pending"),
-                            max(meters, "time_node_resident_memory_bytes"),
-                            (long) sum(meters, "time_node_data_bytes"),
-                            (long) sum(meters, "time_node_finality_seconds_count"),
-                            sum(meters, "time_node_finality_seconds_sum")));
+                            max(metrics, "time_node_transactions_total{fate=\"finalized\"}"),
+                            max(metrics, "time_node_transactions_pending"),
+                            max(metrics, "time_node_resident_memory_bytes"),
+                            (long) sum(metrics, "time_node_data_bytes"),
+                            (long) sum(metrics, "time_node_finality_seconds_count"),
+                            sum(metrics, "time_node_finality_seconds_sum")));
         }
     }
 
@@ -93,12 +95,12 @@ public final class SampleHistory implements AutoCloseable {
         }
     }
 
-    private static long max(List<MetricsText> nodes, String meter) {
-        return nodes.stream().mapToLong(node -> Math.round(node.value(meter))).max().orElse(0);
+    private static long max(List<MetricsText> nodes, String metric) {
+        return nodes.stream().mapToLong(node -> Math.round(node.value(metric))).max().orElse(0);
     }
 
-    private static double sum(List<MetricsText> nodes, String meter) {
-        return nodes.stream().mapToDouble(node -> node.value(meter)).sum();
+    private static double sum(List<MetricsText> nodes, String metric) {
+        return nodes.stream().mapToDouble(node -> node.value(metric)).sum();
     }
 
     private synchronized void add(Sample sample) {
@@ -111,27 +113,20 @@ public final class SampleHistory implements AutoCloseable {
     /** Returns the samples as one array per series, for the charts. */
     public synchronized ObjectNode json() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        ArrayNode times = json.putArray("at");
-        ArrayNode heights = json.putArray("height");
-        ArrayNode missed = json.putArray("missedSlots");
-        ArrayNode madeFinal = json.putArray("madeFinal");
-        ArrayNode pending = json.putArray("pending");
-        ArrayNode memory = json.putArray("memoryBytes");
-        ArrayNode disk = json.putArray("diskBytes");
-        ArrayNode sent = json.putArray("sent");
-        ArrayNode waited = json.putArray("waitedSeconds");
-        for (Sample sample : samples) {
-            times.add(sample.at().getEpochSecond());
-            heights.add(sample.height());
-            missed.add(sample.missedSlots());
-            madeFinal.add(sample.madeFinal());
-            pending.add(sample.pending());
-            memory.add(sample.memoryBytes());
-            disk.add(sample.diskBytes());
-            sent.add(sample.sent());
-            waited.add(sample.waitedSeconds());
-        }
+        addSeries(json, "at", sample -> sample.at().getEpochSecond());
+        addSeries(json, "height", Sample::height);
+        addSeries(json, "missedSlots", Sample::missedSlots);
+        addSeries(json, "madeFinal", Sample::finalized);
+        addSeries(json, "pending", Sample::pending);
+        addSeries(json, "memoryBytes", Sample::memoryBytes);
+        addSeries(json, "diskBytes", Sample::diskBytes);
+        addSeries(json, "sent", Sample::finalityCount);
+        addSeries(json, "waitedSeconds", Sample::finalitySeconds);
         return json;
+    }
+
+    private void addSeries(ObjectNode json, String name, Function<Sample, Number> value) {
+        samples.stream().map(value).forEach(json.putArray(name)::addPOJO);
     }
 
     @Override

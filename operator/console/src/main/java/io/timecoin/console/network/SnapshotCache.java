@@ -3,6 +3,7 @@ package io.timecoin.console.network;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -21,10 +22,10 @@ public final class SnapshotCache implements AutoCloseable {
     private final WatchedNetwork network;
     private final Clock clock;
     private final NodeClient client;
-    private final ExecutorService questions = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService pollers = Executors.newVirtualThreadPerTaskExecutor();
 
     /** Lets one thread poll while the others wait for its result. */
-    private final ReentrantLock looking = new ReentrantLock();
+    private final ReentrantLock polling = new ReentrantLock();
 
     private Optional<NetworkSnapshot> last = Optional.empty();
 
@@ -36,13 +37,13 @@ public final class SnapshotCache implements AutoCloseable {
 
     /** Returns a snapshot that is at most a second old. */
     public NetworkSnapshot get() throws InterruptedException {
-        looking.lockInterruptibly();
+        polling.lockInterruptibly();
         try {
             NetworkSnapshot snapshot = last.filter(this::isFresh).orElseGet(this::poll);
             last = Optional.of(snapshot);
             return snapshot;
         } finally {
-            looking.unlock();
+            polling.unlock();
         }
     }
 
@@ -53,7 +54,7 @@ public final class SnapshotCache implements AutoCloseable {
     private NetworkSnapshot poll() {
         List<CompletableFuture<NetworkSnapshot.Node>> answers =
                 network.nodes().entrySet().stream()
-                        .map(node -> CompletableFuture.supplyAsync(() -> pollNode(node), questions))
+                        .map(node -> CompletableFuture.supplyAsync(() -> pollNode(node), pollers))
                         .toList();
         List<NetworkSnapshot.Node> nodes = answers.stream().map(CompletableFuture::join).toList();
         return new NetworkSnapshot(clock.instant(), network.resource(), network.events(), nodes);
@@ -75,7 +76,7 @@ public final class SnapshotCache implements AutoCloseable {
 
     @Override
     public void close() {
-        questions.close();
+        pollers.close();
         client.close();
     }
 }

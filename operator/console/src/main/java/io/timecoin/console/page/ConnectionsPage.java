@@ -1,6 +1,7 @@
 package io.timecoin.console.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.timecoin.console.network.NetworkSnapshot;
@@ -40,24 +41,25 @@ final class ConnectionsPage {
         for (int i = 0; i < nodes.size(); i++) {
             names.add(nodes.get(i).name());
             for (int j = 0; j < i; j++) {
-                pairs.add(pair(nodes.get(j), nodes.get(i), pairs.objectNode()));
+                pairs.add(pair(nodes.get(j), nodes.get(i)));
             }
         }
         return json;
     }
 
-    private ObjectNode pair(NetworkSnapshot.Node one, NetworkSnapshot.Node other, ObjectNode json) {
+    private ObjectNode pair(NetworkSnapshot.Node one, NetworkSnapshot.Node other) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("one", one.name()).put("other", other.name());
         Optional<NodeStatus.Peer> there = peer(one, other);
         Optional<NodeStatus.Peer> back = peer(other, one);
         boolean agreed =
                 (there.isPresent() || !one.answers()) && (back.isPresent() || !other.answers());
-        Optional<NodeStatus.Peer> told = there.or(() -> back);
-        if (told.isEmpty() || !agreed) {
+        Optional<NodeStatus.Peer> reported = there.or(() -> back);
+        if (reported.isEmpty() || !agreed) {
             return json.put("connected", false)
                     .put("why", explainMissing(one, other, there.isPresent()));
         }
-        NodeStatus.Peer link = told.get();
+        NodeStatus.Peer link = reported.get();
         boolean outbound = link.direction() == NodeStatus.Direction.OUTBOUND;
         json.put("connected", true)
                 .put("dialledBy", outbound == there.isPresent() ? one.name() : other.name())
@@ -82,16 +84,16 @@ final class ConnectionsPage {
     }
 
     private String explainMissing(
-            NetworkSnapshot.Node one, NetworkSnapshot.Node other, boolean oneSaysSo) {
+            NetworkSnapshot.Node one, NetworkSnapshot.Node other, boolean oneReports) {
         if (!one.answers() || !other.answers()) {
             NetworkSnapshot.Node silent = one.answers() ? other : one;
             return "%s does not answer: %s".formatted(silent.name(), silent.silence());
         }
-        if (oneSaysSo || peer(other, one).isPresent()) {
+        if (oneReports || peer(other, one).isPresent()) {
             return "%s reports a connection but %s does not: it is being established or has just closed"
                     .formatted(
-                            oneSaysSo ? one.name() : other.name(),
-                            oneSaysSo ? other.name() : one.name());
+                            oneReports ? one.name() : other.name(),
+                            oneReports ? other.name() : one.name());
         }
         String dialler =
                 ids.getOrDefault(one.name(), "").compareTo(ids.getOrDefault(other.name(), "")) < 0

@@ -12,6 +12,7 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,9 +77,9 @@ final class OwnNodes implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Returns the statuses from the initial poll. */
-    List<NodeStatus> found() {
-        return List.copyOf(found);
+    /** Returns the voters as of the initial poll. */
+    Voters voters() {
+        return Voters.of(found);
     }
 
     /** Polls one node's status; empty if it does not respond. */

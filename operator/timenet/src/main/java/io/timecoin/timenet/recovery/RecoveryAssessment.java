@@ -4,6 +4,7 @@ import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.text.MessageText;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,15 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
 
     List<Voter> survivors() {
         return voters.all().stream().filter(voter -> !lost.contains(voter)).toList();
+    }
+
+    /** Returns the survivors that do not answer here. */
+    List<Voter> elsewhere() {
+        return survivors().stream().filter(voter -> !voter.isHere()).toList();
+    }
+
+    RecoveryAssessment with(Optional<RecoveryPlan> newPlan) {
+        return new RecoveryAssessment(voters, lost, newPlan);
     }
 
     /** Why blocks and final payments may be lost, one reason per set of voters; empty if none can be. */
@@ -63,48 +73,45 @@ record RecoveryAssessment(Voters voters, List<Voter> lost, Optional<RecoveryPlan
     }
 
     private String kept() {
-        return plan.map(known ->
-                        "every block up to height %d%s, and %s in no block yet (%d final)"
-                                .formatted(
-                                        known.headHeight(),
-                                        known.keptBlocks().isEmpty()
-                                                ? ""
-                                                : ", "
-                                                        + MessageText.count(
-                                                                known.keptBlocks().size(), "block")
-                                                        + " above it that may have been decided",
-                                        MessageText.count(known.payments().size(), "payment"),
-                                        known.finalPayments().size()))
-                .orElse(
-                        "every block up to height %d; the rest is known once every survivor has made its statement"
-                                .formatted(voters.head().chain().height()));
+        if (plan.isEmpty()) {
+            return "every block up to height %d; the rest is known once every survivor has made its statement"
+                    .formatted(voters.head().chain().height());
+        }
+        RecoveryPlan known = plan.get();
+        String blocks = MessageText.count(known.keptBlocks().size(), "block");
+        return "every block up to height %d%s, and %s in no block yet (%d final)"
+                .formatted(
+                        known.headHeight(),
+                        known.keptBlocks().isEmpty()
+                                ? ""
+                                : ", " + blocks + " above it that may have been decided",
+                        MessageText.count(known.payments().size(), "payment"),
+                        known.finalPayments().size());
     }
 
     private List<String> risks() {
         List<String> risks = new ArrayList<>();
-        shortfalls()
-                .forEach(gap ->
-                        risks.add(
-                                "blocks and final payments that only the lost voters know: "
-                                        + gap));
-        plan.map(RecoveryPlan::contested)
-                .filter(txids -> !txids.isEmpty())
-                .ifPresent(txids ->
-                        risks.add(
-                                "%d payments spend the same coins, which freeze unless a finality certificate is shown: %s%s"
-                                        .formatted(
-                                                txids.size(),
-                                                txids.stream()
-                                                        .limit(NAMED)
-                                                        .map(Hash::toHex)
-                                                        .collect(Collectors.joining(", ")),
-                                                txids.size() > NAMED ? ", ..." : "")));
-        return risks.isEmpty()
-                ? List.of(
-                        plan.isPresent()
-                                ? "nothing, if every survivor is honest"
-                                : "nothing so far")
-                : risks;
+        for (String gap : shortfalls()) {
+            risks.add("blocks and final payments that only the lost voters know: " + gap);
+        }
+        List<Hash> contested = plan.map(RecoveryPlan::contested).orElse(List.of());
+        if (!contested.isEmpty()) {
+            String named =
+                    contested.stream()
+                            .limit(NAMED)
+                            .map(Hash::toHex)
+                            .collect(Collectors.joining(", "));
+            risks.add(
+                    "%d payments spend the same coins, which freeze unless a finality certificate is shown: %s%s"
+                            .formatted(
+                                    contested.size(),
+                                    named,
+                                    contested.size() > NAMED ? ", ..." : ""));
+        }
+        if (risks.isEmpty()) {
+            risks.add(plan.isPresent() ? "nothing, if every survivor is honest" : "nothing so far");
+        }
+        return risks;
     }
 
     private List<String> warnings() {

@@ -16,6 +16,7 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.timenet.platform.RunningNodes;
+
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Takes a recovery as far as one owner can (disaster-recovery.md):
@@ -41,20 +41,8 @@ import java.util.stream.Stream;
  *
  * The nodes store their own progress and answer a repeated call as before, so an interrupted run is simply repeated.
  */
-public final class RecoveryRun {
-
-    private final Terminal terminal;
-    private final Clock clock;
-    private final RecoveryTarget target;
-    private final RecoveryOptions order;
-
-    public RecoveryRun(
-            Terminal terminal, Clock clock, RecoveryTarget target, RecoveryOptions order) {
-        this.terminal = terminal;
-        this.clock = clock;
-        this.target = target;
-        this.order = order;
-    }
+public record RecoveryRun(
+        Terminal terminal, Clock clock, RecoveryTarget target, RecoveryOptions options) {
 
     /**
      * Recovers, or only reports in a dry run.
@@ -62,12 +50,12 @@ public final class RecoveryRun {
      * @throws CommandException if the recovery is refused or fails
      */
     public void run() throws IOException, InterruptedException {
-        if (order.image().isPresent() && !order.dryRun()) {
-            upgrade(order.image().get());
+        if (options.image().isPresent() && !options.dryRun()) {
+            upgrade(options.image().get());
         }
         try (RunningNodes running = target.nodes();
                 OwnNodes nodes = new OwnNodes(running.access(), clock)) {
-            recover(nodes, Voters.of(nodes.found()));
+            recover(nodes, nodes.voters());
         } catch (RecoveryRefused e) {
             throw CommandException.failed(
                     "the survivors' statements do not form a valid recovery: " + e.getMessage());
@@ -78,7 +66,7 @@ public final class RecoveryRun {
     public void withdraw() throws InterruptedException {
         try (RunningNodes running = target.nodes();
                 OwnNodes nodes = new OwnNodes(running.access(), clock)) {
-            for (Voter voter : own(Voters.of(nodes.found()))) {
+            for (Voter voter : nodes.voters().own()) {
                 nodes.call(voter, RecoveryCalls.withdraw());
                 terminal.print(voter.label() + " votes again");
             }
@@ -89,11 +77,11 @@ public final class RecoveryRun {
         List<Voter> lost;
         try (RunningNodes running = target.nodes();
                 OwnNodes nodes = new OwnNodes(running.access(), clock)) {
-            Voters voters = Voters.of(nodes.found());
+            Voters voters = nodes.voters();
             if (finished(nodes, voters).isPresent()) {
                 return;
             }
-            lost = lost(voters, nodes.call(own(voters).getFirst(), Calls.genesis()));
+            lost = lost(voters, nodes.call(voters.own().getFirst(), Calls.genesis()));
             requireSafe(new RecoveryAssessment(voters, lost, Optional.empty()));
             confirm("Give up %s and upgrade the rest to %s?".formatted(Voter.labels(lost), image));
         }
@@ -103,24 +91,24 @@ public final class RecoveryRun {
     private void recover(OwnNodes nodes, Voters voters) throws IOException, InterruptedException {
         Optional<RecoveryId> finished = finished(nodes, voters);
         if (finished.isPresent()) {
-            awaitBlocks(nodes, own(voters), finished.get());
+            awaitBlocks(nodes, voters.own(), finished.get());
             return;
         }
-        Genesis genesis = nodes.call(own(voters).getFirst(), Calls.genesis());
+        Genesis genesis = nodes.call(voters.own().getFirst(), Calls.genesis());
         RecoveryAssessment counted =
                 new RecoveryAssessment(voters, lost(voters, genesis), Optional.empty());
         StatementExchange exchange =
-                new StatementExchange(order.file(), genesis.hash(), counted.survivors());
+                new StatementExchange(options.file(), genesis.hash(), counted.survivors());
         Optional<RecoveryPlan> plan =
                 canRecover(nodes, voters)
                         ? preview(nodes, genesis, counted.survivors(), exchange)
                         : Optional.empty();
-        RecoveryAssessment assessment = new RecoveryAssessment(voters, counted.lost(), plan);
+        RecoveryAssessment assessment = counted.with(plan);
         assessment.lines().forEach(terminal::print);
-        if (order.dryRun()) {
+        if (options.dryRun()) {
             terminal.print(
                     "\nNothing was changed. To recover, repeat the command without --dry-run"
-                            + options(assessment));
+                            + flags(assessment));
             return;
         }
         requireSafe(assessment);
@@ -145,11 +133,7 @@ public final class RecoveryRun {
             throws IOException, InterruptedException {
         if (declare(nodes, assessment, exchange)) {
             RecoveryPlan plan = exchange.record().plan(genesis, new Ed25519());
-            sign(
-                    nodes,
-                    new RecoveryAssessment(
-                            assessment.voters(), assessment.lost(), Optional.of(plan)),
-                    exchange);
+            sign(nodes, assessment.with(Optional.of(plan)), exchange);
         }
     }
 
@@ -158,37 +142,23 @@ public final class RecoveryRun {
                 && refusal.reason().equals("RECOVERY_REFUSED");
     }
 
-    private static List<Voter> own(Voters voters) {
-        List<Voter> own = voters.withReachability(Voter.Reachability.HERE);
-        if (own.isEmpty()) {
-            throw CommandException.failed(
-                    "none of the nodes that answer is a voter: only surviving voters can recover a chain. Other nodes follow once they accept the recovery's ID");
-        }
-        return own;
-    }
-
     /** Returns the recovery that an earlier run committed, if the lost voters are gone and a quorum exists. */
     private Optional<RecoveryId> finished(OwnNodes nodes, Voters voters)
             throws InterruptedException {
-        Optional<RecoveryId> newest = Optional.empty();
+        List<RecoveryId> completed = new ArrayList<>();
         if (voters.hasQuorum()
-                && !order.lost().isEmpty()
-                && order.lost().stream().noneMatch(voters::knows)) {
-            for (Voter voter : own(voters)) {
-                newest =
-                        Stream.concat(
-                                        newest.stream(),
-                                        nodes.state(voter).stream()
-                                                .flatMap(state -> state.completed().stream()))
-                                .max(Comparator.comparingLong(RecoveryId::height));
+                && !options.lost().isEmpty()
+                && options.lost().stream().noneMatch(voters::knows)) {
+            for (Voter voter : voters.own()) {
+                nodes.state(voter).ifPresent(state -> completed.addAll(state.completed()));
             }
         }
-        return newest;
+        return completed.stream().max(Comparator.comparingLong(RecoveryId::height));
     }
 
     private List<Voter> lost(Voters voters, Genesis genesis) {
         List<Voter> silent = voters.withReachability(Voter.Reachability.SILENT);
-        if (order.lost().isEmpty() && silent.isEmpty() && voters.awaitsHandover()) {
+        if (options.lost().isEmpty() && silent.isEmpty() && voters.awaitsHandover()) {
             return List.of();
         }
         if (voters.isHealthy(Duration.ofSeconds(genesis.blockIntervalSeconds()), clock.instant())) {
@@ -196,10 +166,10 @@ public final class RecoveryRun {
                     "the chain has its quorum of %d and produces blocks: there is nothing to recover. To replace a lost masternode, see docs/disaster-recovery.md"
                             .formatted(voters.quorum()));
         }
-        if (!order.lost().isEmpty()) {
-            return voters.lost(order.lost());
+        if (!options.lost().isEmpty()) {
+            return voters.lost(options.lost());
         }
-        if (order.dryRun() && !silent.isEmpty()) {
+        if (options.dryRun() && !silent.isEmpty()) {
             return silent;
         }
         throw CommandException.badInput(
@@ -211,22 +181,17 @@ public final class RecoveryRun {
 
     /** Whether all of the owner's voters run a release that can recover. Otherwise only a dry run continues. */
     private boolean canRecover(OwnNodes nodes, Voters voters) throws InterruptedException {
-        for (Voter voter : own(voters)) {
+        for (Voter voter : voters.own()) {
             if (nodes.state(voter).isEmpty()) {
                 String problem =
                         voter.label()
                                 + " runs a release that cannot recover: add --image with version 1.1.0 or newer, or upgrade hand-run nodes first";
-                if (!order.dryRun()) {
+                if (!options.dryRun()) {
                     throw CommandException.failed(problem);
                 }
-                terminal.print(
-                        order.image()
-                                        .map(image ->
-                                                "The survivors are upgraded to "
-                                                        + image
-                                                        + " first.")
-                                        .orElse(problem)
-                                + "\n");
+                Optional<String> upgrade =
+                        options.image().map("The survivors are upgraded to %s first."::formatted);
+                terminal.print(upgrade.orElse(problem) + "\n");
                 return false;
             }
         }
@@ -240,7 +205,7 @@ public final class RecoveryRun {
         SharedPayments shared = new SharedPayments();
         List<Statement> statements = new ArrayList<>();
         for (Voter voter : survivors) {
-            if (voter.reach() == Voter.Reachability.HERE) {
+            if (voter.isHere()) {
                 Statement statement =
                         nodes.callWithRetry(
                                 voter, node -> RecoveryCalls.preview(node, ids(survivors)));
@@ -256,29 +221,23 @@ public final class RecoveryRun {
                 : Optional.empty();
     }
 
-    private static String options(RecoveryAssessment assessment) {
-        String options =
+    private static String flags(RecoveryAssessment assessment) {
+        String flags =
                 (assessment.lost().isEmpty()
                                 ? ""
                                 : " --lost " + assessment.voters().arguments(assessment.lost()))
-                        + (elsewhere(assessment).isEmpty() ? "" : " --file FILE")
+                        + (assessment.elsewhere().isEmpty() ? "" : " --file FILE")
                         + (assessment.shortfalls().isEmpty() ? "" : " --accept-data-loss");
-        return options.isEmpty() ? "" : " and with" + options;
-    }
-
-    private static List<Voter> elsewhere(RecoveryAssessment assessment) {
-        return assessment.survivors().stream()
-                .filter(voter -> voter.reach() != Voter.Reachability.HERE)
-                .toList();
+        return flags.isEmpty() ? "" : " and with" + flags;
     }
 
     private void requireSafe(RecoveryAssessment assessment) {
-        if (!elsewhere(assessment).isEmpty() && order.file().isEmpty()) {
+        if (!assessment.elsewhere().isEmpty() && options.file().isEmpty()) {
             throw CommandException.badInput(
                     "every survivor must take part, and these do not answer here: %s. Start them, add them to --lost, or exchange a --file with their owners"
-                            .formatted(Voter.labels(elsewhere(assessment))));
+                            .formatted(Voter.labels(assessment.elsewhere())));
         }
-        if (!assessment.shortfalls().isEmpty() && !order.acceptLoss()) {
+        if (!assessment.shortfalls().isEmpty() && !options.acceptLoss()) {
             throw CommandException.badInput(
                     "this recovery may lose blocks and reverse final payments: %s. Bring back more voters, or add --accept-data-loss"
                             .formatted(String.join("; ", assessment.shortfalls())));
@@ -286,7 +245,7 @@ public final class RecoveryRun {
     }
 
     private void confirm(String question) throws IOException {
-        if (!order.confirmed() && !(terminal.interactive() && terminal.confirm(question))) {
+        if (!options.confirmed() && !(terminal.interactive() && terminal.confirm(question))) {
             throw CommandException.badInput("not confirmed: answer yes, or add --yes");
         }
     }
@@ -297,7 +256,7 @@ public final class RecoveryRun {
             throws InterruptedException {
         // A file that cannot be written must fail before any node stops voting.
         exchange.save();
-        for (Voter voter : own(assessment.voters())) {
+        for (Voter voter : assessment.voters().own()) {
             boolean renew = exchange.needsNewStatement(voter);
             SignedStatement statement =
                     nodes.callWithRetry(
@@ -308,32 +267,22 @@ public final class RecoveryRun {
             exchange.add(statement);
             terminal.printErr(voter.label() + " has stopped voting and made its statement");
         }
-        return saveAndCheckComplete(
-                exchange,
-                "statements",
-                assessment.survivors().stream()
-                        .filter(voter -> exchange.statement(voter).isEmpty())
-                        .toList());
+        return saveAndCheckComplete(exchange, "statements", exchange.missingStatements());
     }
 
     private void sign(OwnNodes nodes, RecoveryAssessment assessment, StatementExchange exchange)
             throws IOException, InterruptedException {
         requireSafe(assessment);
         RecoveryId id = assessment.plan().orElseThrow().id();
-        List<Voter> own = own(assessment.voters());
+        List<Voter> own = assessment.voters().own();
         for (Voter voter : own) {
             exchange.add(
-                    nodes.call(voter, exchange.record(), RecoveryCalls.sign(order.acceptLoss())));
+                    nodes.call(voter, exchange.record(), RecoveryCalls.sign(options.acceptLoss())));
             terminal.printErr(voter.label() + " has signed the record");
         }
         // Accept before sharing the signatures: with them, any owner can complete the recovery.
         target.accept(id, names(assessment.lost()));
-        if (saveAndCheckComplete(
-                exchange,
-                "signatures",
-                assessment.survivors().stream()
-                        .filter(voter -> !exchange.isSignedBy(voter))
-                        .toList())) {
+        if (saveAndCheckComplete(exchange, "signatures", exchange.missingSignatures())) {
             for (Voter voter : own) {
                 nodes.call(voter, exchange.record(), RecoveryCalls.complete(exchange.signatures()));
             }
@@ -348,7 +297,7 @@ public final class RecoveryRun {
         if (!missing.isEmpty()) {
             terminal.print(
                     "\nNot finished: %s lacks the %s of %s. Pass it to their owner, who runs the same command."
-                            .formatted(order.file().orElseThrow(), what, Voter.labels(missing)));
+                            .formatted(options.file().orElseThrow(), what, Voter.labels(missing)));
         }
         return missing.isEmpty();
     }
@@ -359,11 +308,11 @@ public final class RecoveryRun {
                         nodes.status(voter)
                                 .filter(status -> status.chain().height() > id.height())
                                 .isPresent();
-        if (!Poller.until(order.timeout(), () -> own.stream().allMatch(advances))) {
+        if (!Poller.until(options.timeout(), () -> own.stream().allMatch(advances))) {
             throw new CommandException(
                     ExitCode.TIMED_OUT,
                     "recovery %s is committed, but no block has followed it within %d s: check that the survivors run and are connected"
-                            .formatted(id, order.timeout().toSeconds()));
+                            .formatted(id, options.timeout().toSeconds()));
         }
         terminal.print(
                 "\nThe chain was recovered at height %d and produces blocks."

@@ -10,6 +10,7 @@ import io.timecoin.node.certificate.recovery.SignedStatement;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class StatementExchange {
     private final SharedPayments shared = new SharedPayments();
     private final Optional<Path> file;
     private final String genesis;
-    private final List<String> survivors;
+    private final List<Voter> survivors;
     private final Map<NodeId, SignedStatement> statements = new TreeMap<>();
     private final Map<NodeId, RecoverySignature> signatures = new TreeMap<>();
 
@@ -59,7 +60,7 @@ final class StatementExchange {
     StatementExchange(Optional<Path> file, Hash genesis, List<Voter> survivors) {
         this.file = file;
         this.genesis = genesis.toHex();
-        this.survivors = survivors.stream().map(voter -> voter.id().toHex()).sorted().toList();
+        this.survivors = List.copyOf(survivors);
         file.ifPresent(path ->
                 StateFiles.read(path, Content.class).ifPresent(content -> load(path, content)));
     }
@@ -69,7 +70,7 @@ final class StatementExchange {
             throw CommandException.badInput(
                     path + " belongs to another chain, with genesis " + content.genesis());
         }
-        if (!content.survivors().equals(survivors)) {
+        if (!content.survivors().equals(survivorIds())) {
             throw CommandException.badInput(
                     "%s names %d survivors, and --lost leaves %d or other ones: all owners must name the same lost voters. If another voter is lost now, start a new file"
                             .formatted(path, content.survivors().size(), survivors.size()));
@@ -118,8 +119,16 @@ final class StatementExchange {
         return Optional.ofNullable(statements.get(voter.id()));
     }
 
-    boolean isSignedBy(Voter voter) {
-        return signatures.containsKey(voter.id());
+    List<Voter> missingStatements() {
+        return survivors.stream().filter(voter -> !statements.containsKey(voter.id())).toList();
+    }
+
+    List<Voter> missingSignatures() {
+        return survivors.stream().filter(voter -> !signatures.containsKey(voter.id())).toList();
+    }
+
+    private List<String> survivorIds() {
+        return survivors.stream().map(voter -> voter.id().toHex()).sorted().toList();
     }
 
     RecoveryRecord record() {
@@ -144,7 +153,7 @@ final class StatementExchange {
                         path,
                         new Content(
                                 genesis,
-                                survivors,
+                                survivorIds(),
                                 lines(record().toBytes()),
                                 signatures.values().stream()
                                         .map(one -> one.toBytes().toHex())

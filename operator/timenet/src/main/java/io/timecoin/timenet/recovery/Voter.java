@@ -1,14 +1,13 @@
 package io.timecoin.timenet.recovery;
 
 import io.timecoin.node.crypto.NodeId;
+import io.timecoin.timenet.output.ResourceText;
+
 import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** A voting masternode, as reported by the nodes that this recovery can query. */
 record Voter(NodeId id, String name, Reachability reach) {
-
-    /** The number of hex digits in an abbreviated node ID. */
-    static final int SHORT_ID = 12;
 
     /** A voter's reachability from the owner's nodes. */
     enum Reachability {
@@ -19,8 +18,12 @@ record Voter(NodeId id, String name, Reachability reach) {
         SILENT
     }
 
+    boolean isHere() {
+        return reach == Reachability.HERE;
+    }
+
     String shortId() {
-        return id.toHex().substring(0, SHORT_ID);
+        return ResourceText.shortHash(id.toHex());
     }
 
     /** Names are not unique across owners. */

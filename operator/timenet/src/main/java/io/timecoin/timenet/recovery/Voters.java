@@ -3,6 +3,7 @@ package io.timecoin.timenet.recovery;
 import io.timecoin.cli.CommandException;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.status.NodeStatus;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -59,6 +60,16 @@ record Voters(NodeStatus head, List<Voter> all) {
         return all.stream().filter(voter -> voter.reach() == reach).toList();
     }
 
+    /** Returns the owner's voters, of which a recovery needs at least one. */
+    List<Voter> own() {
+        List<Voter> own = withReachability(Voter.Reachability.HERE);
+        if (own.isEmpty()) {
+            throw CommandException.failed(
+                    "none of the nodes that answer is a voter: only surviving voters can recover a chain. Other nodes follow once they accept the recovery's ID");
+        }
+        return own;
+    }
+
     int quorum() {
         return head.consensus().quorum();
     }
@@ -82,7 +93,7 @@ record Voters(NodeStatus head, List<Voter> all) {
 
     /** Whether a name or ID matches a voter that can be declared lost. */
     boolean knows(String name) {
-        return matching(name).stream().anyMatch(voter -> voter.reach() != Voter.Reachability.HERE);
+        return matching(name).stream().anyMatch(voter -> !voter.isHere());
     }
 
     /**
@@ -97,10 +108,7 @@ record Voters(NodeStatus head, List<Voter> all) {
 
     private Voter lost(String name) {
         List<Voter> matching = matching(name);
-        List<Voter> away =
-                matching.stream()
-                        .filter(voter -> voter.reach() != Voter.Reachability.HERE)
-                        .toList();
+        List<Voter> away = matching.stream().filter(voter -> !voter.isHere()).toList();
         if (matching.isEmpty()) {
             throw CommandException.badInput(
                     "--lost: the chain has no voter \"%s\"; its voters are %s"
