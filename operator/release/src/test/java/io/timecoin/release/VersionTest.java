@@ -6,16 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.TimeCliCommand;
-import io.timecoin.timenet.Timenet;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
+import io.timecoin.timenet.command.TimenetCommand;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import picocli.CommandLine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** The version is set in the root pom. Files that are used without a build repeat it; {@code -Ddocs.update=true} rewrites them. */
 class VersionTest {
@@ -64,7 +67,7 @@ class VersionTest {
         CliContext context = CliContext.ofProcess();
 
         assertThat(Version.NUMBER).matches("\\d+\\.\\d+\\.\\d+.*").isNotEqualTo("1.0.0");
-        assertThat(Timenet.commandLine(context).getCommandSpec().version())
+        assertThat(TimenetCommand.commandLine(context).getCommandSpec().version())
                 .containsExactly("timenet " + Version.NUMBER);
         assertThat(TimeCliCommand.commandLine(context).getCommandSpec().version())
                 .containsExactly("time-cli " + Version.NUMBER);

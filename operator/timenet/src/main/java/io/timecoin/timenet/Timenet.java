@@ -3,9 +3,9 @@ package io.timecoin.timenet;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.local.AotTrainingRun;
+
 import java.io.IOException;
 import java.util.List;
-import picocli.CommandLine;
 
 /** The entry point of the {@code timenet} CLI. */
 public final class Timenet {
@@ -24,10 +24,5 @@ public final class Timenet {
     public static int run(CliContext context, String... arguments) {
         return context.terminal()
                 .execute(TimenetCommand.commandLine(context, List.of(arguments)), arguments);
-    }
-
-    /** Builds the complete command tree for the given context. */
-    public static CommandLine commandLine(CliContext context) {
-        return TimenetCommand.commandLine(context);
     }
 }

@@ -1,12 +1,11 @@
 package io.timecoin.timenet.command;
 
-import io.timecoin.api.RpcException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.Format;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
-import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.PlatformOption;
 import io.timecoin.timenet.command.option.RemoteOption;
 import io.timecoin.timenet.load.Funds;
@@ -14,15 +13,15 @@ import io.timecoin.timenet.load.LoadPlan;
 import io.timecoin.timenet.load.LoadReport;
 import io.timecoin.timenet.load.LoadRun;
 import io.timecoin.timenet.platform.Platform;
-import io.timecoin.wallet.WalletException;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Implements {@code timenet load}, which runs a payment load test. */
 @Command(
@@ -30,10 +29,7 @@ import picocli.CommandLine.Option;
         description =
                 "Generates payments from many owners, including chained and double spends, and "
                         + "reports their outcome.")
-final class Load implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final NetworkOption network = new NetworkOption();
-    @Mixin private final PlatformOption platform = new PlatformOption();
+final class Load extends NetworkCommand {
     @Mixin private final RemoteOption remote = new RemoteOption();
 
     @Option(
@@ -74,11 +70,11 @@ final class Load implements Callable<Integer> {
     private Format format = Format.TEXT;
 
     Load(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
-    public Integer call() throws Exception {
+    protected int run(Platform platform) throws Exception {
         require(rate >= 1 && rate <= 100_000, "--rate must be from 1 to 100000");
         require(seconds >= 1 && seconds <= 86_400, "--seconds must be from 1 to 86400");
         require(doubleSpends >= 0 && doubleSpends <= 1_000, "--double-spends: 0 to 1000");
@@ -87,18 +83,10 @@ final class Load implements Callable<Integer> {
         Optional<Funds> elsewhere = remote.funds();
         if (elsewhere.isPresent()) {
             require(
-                    network.name().isEmpty() && platform.kind() == PlatformOption.Kind.LOCAL,
+                    network.name().isEmpty() && on.kind() == PlatformOption.Kind.LOCAL,
                     "--rpc-url chooses the network; leave out -n and --on");
-            return run(plan, elsewhere.get());
         }
-        try (Platform opened = platform.open(context)) {
-            return run(plan, opened.network(network.name()).funds());
-        }
-    }
-
-    private int run(LoadPlan plan, Funds funds)
-            throws RpcException, WalletException, InterruptedException {
-        try (funds;
+        try (Funds funds = elsewhere.orElseGet(() -> platform.network(network.name()).funds());
                 LoadRun run = new LoadRun(plan, funds, context.terminal())) {
             if (untilEof) {
                 Thread.ofPlatform().daemon().name("until-eof").start(() -> stopAtEof(run));

@@ -1,16 +1,15 @@
 package io.timecoin.timenet.command.node;
 
 import io.timecoin.cli.context.CliContext;
-import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.process.NodeProcesses;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet node}, which runs a {@code time-node} data command on a local masternode. */
 @Command(
@@ -19,15 +18,7 @@ import picocli.CommandLine.Parameters;
             "Runs a time-node data command, such as backup, verify or snapshot, on a local masternode.",
             "If the command needs a stopped masternode, run timenet stop NODE first."
         })
-public final class NodeTool implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final NetworkOption network = new NetworkOption();
-
-    @Parameters(
-            index = "0",
-            paramLabel = "NODE",
-            description = "Name of the masternode, such as gold-0.")
-    private String node = "";
+public final class NodeTool extends LocalNodeCommand {
 
     @Parameters(
             index = "1..*",
@@ -38,12 +29,12 @@ public final class NodeTool implements Callable<Integer> {
     private List<String> command = new ArrayList<>();
 
     public NodeTool(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return new NodeProcesses(network.existing(context), ImageStore.of(context), context.java())
-                .runTool(network.node(context, node), command);
+        return new NodeProcesses(network().folder(), ImageStore.of(context), context.java())
+                .runTool(network().masternode(node), command);
     }
 }

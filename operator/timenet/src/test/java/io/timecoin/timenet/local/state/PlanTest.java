@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+
 import io.timecoin.cli.FullDisk;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
@@ -17,6 +18,7 @@ import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.KeyedMasternode;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.timenet.Timenet;
+import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.FakeImages;
 import io.timecoin.timenet.local.LocalNetwork;
@@ -24,6 +26,11 @@ import io.timecoin.timenet.local.TestNetworks;
 import io.timecoin.timenet.state.FreePorts;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,9 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** timenet plan on a network that ran once and is down: nothing of it changes. */
 class PlanTest {
@@ -203,7 +207,7 @@ class PlanTest {
     }
 
     private int run(String... arguments) {
-        return Timenet.commandLine(context).execute(arguments);
+        return TimenetCommand.commandLine(context).execute(arguments);
     }
 
     private String output() {

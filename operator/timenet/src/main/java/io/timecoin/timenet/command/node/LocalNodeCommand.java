@@ -1,0 +1,32 @@
+package io.timecoin.timenet.command.node;
+
+import io.timecoin.cli.context.CliContext;
+import io.timecoin.timenet.command.option.NetworkOption;
+import io.timecoin.timenet.local.LocalNetwork;
+import io.timecoin.timenet.state.Networks;
+
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+import java.util.concurrent.Callable;
+
+/** The base of the commands that act on one masternode of a local network. */
+abstract class LocalNodeCommand implements Callable<Integer> {
+    final CliContext context;
+    @Mixin private final NetworkOption network = new NetworkOption();
+
+    @Parameters(
+            index = "0",
+            paramLabel = "NODE",
+            description = "Name of the masternode, such as gold-0.")
+    String node = "";
+
+    LocalNodeCommand(CliContext context) {
+        this.context = context;
+    }
+
+    /** Returns the selected network, which must exist. */
+    LocalNetwork network() {
+        return new LocalNetwork(context, Networks.of(context).existing(network.name()));
+    }
+}
