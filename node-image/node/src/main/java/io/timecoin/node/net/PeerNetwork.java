@@ -6,7 +6,6 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -21,6 +20,7 @@ import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.codec.MessageCodec;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +34,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Manages the sockets between this node and its peers. All methods are thread-safe and, except {@link #listen()} and
@@ -103,7 +102,7 @@ public final class PeerNetwork {
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(ChannelOption.ALLOCATOR, allocator)
-                        .childHandler(onInit(this::acceptFrom))
+                        .childHandler(Transport.onInit(this::acceptFrom))
                         .bind(settings.listen())
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -268,7 +267,7 @@ public final class PeerNetwork {
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.ALLOCATOR, allocator)
-                .handler(onInit(channel -> install(channel, Direction.OUTBOUND, address)))
+                .handler(Transport.onInit(channel -> install(channel, Direction.OUTBOUND, address)))
                 .connect(host, address.port())
                 .addListener(connected -> {
                     if (!connected.isSuccess()) {
@@ -311,14 +310,5 @@ public final class PeerNetwork {
         } catch (RejectedExecutionException stopped) {
             // The network has shut down, so there is no peer to send to.
         }
-    }
-
-    private static ChannelInitializer<Channel> onInit(Consumer<Channel> init) {
-        return new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(Channel channel) {
-                init.accept(channel);
-            }
-        };
     }
 }

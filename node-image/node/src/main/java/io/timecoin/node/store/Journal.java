@@ -74,7 +74,7 @@ final class Journal {
     /** Replays the journal's rows; throws {@link StoreException} if one is damaged. */
     static Journal read(RowReader rows) {
         Journal journal = new Journal();
-        rows.pages(Column.JOURNAL, PAGE)
+        rows.pages(Column.JOURNAL, Bytes.EMPTY, PAGE)
                 .flatMap(List::stream)
                 .forEach(row -> {
                     long number = StoreCodec.toHeight(row.key());

@@ -117,10 +117,8 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
     }
 
     private Stream<List<Utxo>> pages() {
-        return Stream.iterate(
-                outputsFrom(Bytes.EMPTY),
-                page -> !page.isEmpty(),
-                page -> outputsFrom(LedgerCodec.after(Bincode.encode(page.getLast().outpoint()))));
+        return rows.pages(Column.UTXOS, Bytes.EMPTY, OUTPUTS_PER_PAGE)
+                .map(page -> page.stream().map(this::output).toList());
     }
 
     /** The next page of all unspent outputs, in the order of their binary outpoints. */
@@ -311,7 +309,7 @@ public final class LedgerStore implements LedgerIndex, UtxoSource, FinalityStore
 
     /** Returns the pending transactions that were evicted from the journal to their own rows. */
     Stream<Transaction> evicted() {
-        return rows.pages(Column.PENDING, PENDING_PER_PAGE)
+        return rows.pages(Column.PENDING, Bytes.EMPTY, PENDING_PER_PAGE)
                 .flatMap(List::stream)
                 .map(row ->
                         rows.decode(

@@ -9,6 +9,7 @@ import io.timecoin.node.chain.TransactionEffects;
 import io.timecoin.node.chain.UtxoAccumulator;
 import io.timecoin.node.chain.UtxoChange;
 import io.timecoin.node.chain.UtxoOverlay;
+import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.codec.CertificatePage;
@@ -74,7 +75,7 @@ final class Reindexer {
                 bytes = 0;
             }
         }
-        database.rows().pages(Column.APPROVALS, PAGES).forEach(this::linkCertificates);
+        database.rows().pages(Column.APPROVALS, Bytes.EMPTY, PAGES).forEach(this::linkCertificates);
         ChainState rebuilt =
                 new ChainState(head.height(), head.hash(), head.timestamp(), accumulator);
         database.write(writes -> {

@@ -26,10 +26,7 @@ public final class Bincode {
     }
 
     public static OutPoint decodeOutPoint(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        OutPoint outpoint = in.outPoint();
-        in.end();
-        return outpoint;
+        return BincodeReader.readAll(image, BincodeReader::outPoint);
     }
 
     public static Bytes encode(Transaction transaction) {
@@ -76,10 +73,7 @@ public final class Bincode {
     }
 
     public static BlockHeader decodeHeader(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        BlockHeader header = readHeader(in);
-        in.end();
-        return header;
+        return BincodeReader.readAll(image, Bincode::readHeader);
     }
 
     public static Bytes encode(Block block) {

@@ -7,6 +7,7 @@ import io.timecoin.node.crypto.Signature;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +20,14 @@ public final class BincodeReader {
 
     public BincodeReader(Bytes image) {
         this.image = image;
+    }
+
+    /** Reads one value that must span the whole input. */
+    public static <T> T readAll(Bytes image, Function<BincodeReader, T> reader) {
+        BincodeReader in = new BincodeReader(image);
+        T value = reader.apply(in);
+        in.end();
+        return value;
     }
 
     /** Reads an unsigned byte, 0 to 255. */

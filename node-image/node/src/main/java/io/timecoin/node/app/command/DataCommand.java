@@ -30,7 +30,7 @@ public abstract class DataCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         NodeSetup setup = setUp(options.read());
-        print(execute(setup, setup.config().dataDir()));
+        spec.commandLine().getOut().println(execute(setup, setup.config().dataDir()));
         return NodeExitCode.STOPPED;
     }
 
@@ -46,10 +46,6 @@ public abstract class DataCommand implements Callable<Integer> {
 
     /** Runs the command and returns a one-line summary. */
     abstract String execute(NodeSetup setup, Path directory);
-
-    private void print(String text) {
-        spec.commandLine().getOut().println(text);
-    }
 
     /** {@code time-node backup}: copies the chain and verifies the copy. */
     @Command(

@@ -24,9 +24,4 @@ public record PeersFile(
                         PeerEntries::read,
                         Optional.of(List.of())));
     }
-
-    /** See {@link WatchedFile#readIfChanged}. */
-    public Optional<List<ConfiguredPeer>> readIfChanged() throws ConfigException {
-        return peers.readIfChanged();
-    }
 }

@@ -6,6 +6,7 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.store.error.FileErrors;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +40,7 @@ public record SetupFiles(
                 switch (config.peers()) {
                     case NodeConfig.Peers.Fixed(var entries) -> entries;
                     case NodeConfig.Peers.InFile _ ->
-                            peersFile.orElseThrow().readIfChanged().orElse(List.of());
+                            peersFile.orElseThrow().peers().readIfChanged().orElse(List.of());
                 };
         Optional<BearerToken> token = Optional.empty();
         if (config.rpc().tokenFile().isPresent()) {

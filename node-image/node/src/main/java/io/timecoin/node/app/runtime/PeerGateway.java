@@ -55,7 +55,7 @@ final class PeerGateway implements PeerNetworkListener {
             List<ConfiguredPeer> initial, Optional<PeersFile> file, FileWatcher watcher) {
         add(new PeerEvent.PeersConfigured(initial));
         if (file.isPresent()) {
-            watcher.watch("peers", LOG, file.get()::readIfChanged, this::peersChanged);
+            watcher.watch("peers", LOG, file.get().peers()::readIfChanged, this::peersChanged);
             watcher.watch(
                     "advertised",
                     LOG,

@@ -4,18 +4,17 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.flow.FlowControlHandler;
 import io.timecoin.node.net.Transport;
 import io.timecoin.node.rpc.tls.ServerCertificate;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -44,17 +43,19 @@ public final class HttpServer implements AutoCloseable {
     /** Kept small, because the whole kernel buffer is decoded at once when a client closes its connection. */
     private static final int RECEIVE_BUFFER_BYTES = 256 * 1_024;
 
+    /** Longest request line, in bytes: the longest path here has 15. */
+    private static final int MAX_REQUEST_LINE = 4_096;
+
+    /** All header lines together, in bytes: the usual limit of HTTP servers. */
+    private static final int MAX_HEADERS = 8_192;
+
     private final EventLoopGroup loop;
-    private final ExecutorService workers;
-    private final MemoryBudget memory;
-    private final HttpConnections connections;
+    private final ServerContext context;
     private final Channel channel;
 
     private HttpServer(EventLoopGroup loop, ServerContext context, Channel channel) {
         this.loop = loop;
-        this.workers = context.workers();
-        this.memory = context.memory();
-        this.connections = context.connections();
+        this.context = context;
         this.channel = channel;
     }
 
@@ -92,7 +93,8 @@ public final class HttpServer implements AutoCloseable {
                                 ChannelOption.WRITE_BUFFER_WATER_MARK,
                                 new WriteBufferWaterMark(
                                         PacedWrites.SLICE_BYTES, 2 * PacedWrites.SLICE_BYTES))
-                        .childHandler(new Pipeline(context, tls))
+                        .childHandler(
+                                Transport.onInit(channel -> addHandlers(channel, context, tls)))
                         .bind(listen)
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -116,7 +118,7 @@ public final class HttpServer implements AutoCloseable {
 
     /** Returns the bytes of requests and responses currently buffered for clients. */
     public long bufferedBytes() {
-        return memory.used();
+        return context.memory().used();
     }
 
     /**
@@ -127,9 +129,9 @@ public final class HttpServer implements AutoCloseable {
      */
     public void drain(Duration atLeast, Duration atMost) throws InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();
-        connections.drain();
+        context.connections().drain();
         Thread.sleep(atLeast);
-        while (connections.hasCallsInProgress() && System.nanoTime() - deadline < 0) {
+        while (context.connections().hasCallsInProgress() && System.nanoTime() - deadline < 0) {
             Thread.sleep(DRAIN_POLL_INTERVAL);
         }
     }
@@ -138,7 +140,7 @@ public final class HttpServer implements AutoCloseable {
     @Override
     public void close() {
         channel.close().awaitUninterruptibly();
-        stop(loop, workers);
+        stop(loop, context.workers());
     }
 
     private static void stop(EventLoopGroup loop, ExecutorService workers) {
@@ -146,37 +148,21 @@ public final class HttpServer implements AutoCloseable {
         loop.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 
-    /** Builds each connection's pipeline: optional TLS, HTTP/1.1, keep-alive, one request at a time. */
-    private static final class Pipeline extends ChannelInitializer<SocketChannel> {
-        /** Longest request line, in bytes: the longest path here has 15. */
-        private static final int MAX_REQUEST_LINE = 4_096;
-
-        /** All header lines together, in bytes: the usual limit of HTTP servers. */
-        private static final int MAX_HEADERS = 8_192;
-
-        private final ServerContext context;
-        private final Supplier<Optional<ServerCertificate>> tls;
-
-        Pipeline(ServerContext context, Supplier<Optional<ServerCertificate>> tls) {
-            this.context = context;
-            this.tls = tls;
-        }
-
-        @Override
-        protected void initChannel(SocketChannel channel) {
-            tls.get().map(ServerCertificate::newHandler).ifPresent(channel.pipeline()::addLast);
-            channel.pipeline()
-                    .addLast(PacedWrites.NAME, new PacedWrites())
-                    .addLast(
-                            new HttpServerCodec(
-                                    new HttpDecoderConfig()
-                                            .setMaxInitialLineLength(MAX_REQUEST_LINE)
-                                            .setMaxHeaderSize(MAX_HEADERS)
-                                            .setHeadersFactory(new BoundedHeaders())
-                                            .setTrailersFactory(new BoundedHeaders())))
-                    .addLast(new HttpServerKeepAliveHandler())
-                    .addLast(new FlowControlHandler())
-                    .addLast(new RequestHandler(context));
-        }
+    /** Builds a connection's pipeline: optional TLS, HTTP/1.1, keep-alive, one request at a time. */
+    private static void addHandlers(
+            Channel channel, ServerContext context, Supplier<Optional<ServerCertificate>> tls) {
+        tls.get().map(ServerCertificate::newHandler).ifPresent(channel.pipeline()::addLast);
+        channel.pipeline()
+                .addLast(PacedWrites.NAME, new PacedWrites())
+                .addLast(
+                        new HttpServerCodec(
+                                new HttpDecoderConfig()
+                                        .setMaxInitialLineLength(MAX_REQUEST_LINE)
+                                        .setMaxHeaderSize(MAX_HEADERS)
+                                        .setHeadersFactory(new BoundedHeaders())
+                                        .setTrailersFactory(new BoundedHeaders())))
+                .addLast(new HttpServerKeepAliveHandler())
+                .addLast(new FlowControlHandler())
+                .addLast(new RequestHandler(context));
     }
 }

@@ -122,16 +122,7 @@ public final class Snapshot {
                     StoreFiles.signingStateToKeep(directory, forgetVotes);
             Summary summary;
             try {
-                summary =
-                        bulkLoad(
-                                in,
-                                file,
-                                directory,
-                                identity,
-                                verifier.genesis(),
-                                proven,
-                                promises,
-                                progress);
+                summary = bulkLoad(in, file, directory, identity, proven, promises, progress);
             } catch (StoreException e) {
                 StoreFiles.removeStaging(directory);
                 throw e;
@@ -145,7 +136,6 @@ public final class Snapshot {
             Path file,
             Path directory,
             StoreIdentity identity,
-            Genesis genesis,
             SnapshotVerifier.VerifiedHead proven,
             List<StoreFiles.SigningState> promises,
             DoubleConsumer progress) {
@@ -162,7 +152,7 @@ public final class Snapshot {
                                 writes,
                                 ChainStore.wrap(directory, database),
                                 StorageFormats.KNOWN.oldest())
-                        .startFromSnapshot(CertifiedBlock.genesis(genesis), proven, sum);
+                        .startFromSnapshot(CertifiedBlock.genesis(identity.genesis()), proven, sum);
                 StoreFiles.putSigningState(writes, promises);
             });
             database.flush();

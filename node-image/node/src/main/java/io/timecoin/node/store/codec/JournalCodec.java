@@ -48,10 +48,7 @@ public final class JournalCodec {
 
     /** Decodes a row; throws {@link IllegalArgumentException} if it is malformed. */
     public static List<JournalEntry> decode(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        List<JournalEntry> entries = in.list(Long.BYTES, () -> read(in));
-        in.end();
-        return entries;
+        return BincodeReader.readAll(image, in -> in.list(Long.BYTES, () -> read(in)));
     }
 
     private static JournalEntry read(BincodeReader in) {

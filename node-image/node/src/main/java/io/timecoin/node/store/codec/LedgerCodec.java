@@ -11,6 +11,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.store.query.TransactionLocation;
+
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -82,10 +83,8 @@ public final class LedgerCodec {
     }
 
     public static UtxoState.Confirmed toSpent(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        UtxoState.Confirmed spent = new UtxoState.Confirmed(in.hash(), in.u64(), in.u64());
-        in.end();
-        return spent;
+        return BincodeReader.readAll(
+                image, in -> new UtxoState.Confirmed(in.hash(), in.u64(), in.u64()));
     }
 
     public static Bytes lock(OutputLock lock) {
@@ -93,10 +92,7 @@ public final class LedgerCodec {
     }
 
     public static OutputLock toLock(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        OutputLock lock = new OutputLock(in.hash(), in.u64());
-        in.end();
-        return lock;
+        return BincodeReader.readAll(image, in -> new OutputLock(in.hash(), in.u64()));
     }
 
     public static Bytes undo(List<Utxo> spent) {
@@ -105,10 +101,8 @@ public final class LedgerCodec {
     }
 
     public static List<Utxo> toUndo(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        List<Utxo> spent = in.list(MIN_UTXO_BYTES, () -> Bincode.decodeUtxo(in.bytes()));
-        in.end();
-        return spent;
+        return BincodeReader.readAll(
+                image, in -> in.list(MIN_UTXO_BYTES, () -> Bincode.decodeUtxo(in.bytes())));
     }
 
     private static Bytes tail(Bytes key, int length) {

@@ -61,15 +61,14 @@ public final class StoreCodec {
     }
 
     public static ChainState toHead(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        ChainState head =
-                new ChainState(
-                        in.u64(),
-                        in.hash(),
-                        in.u64(),
-                        UtxoAccumulator.fromBytes(in.raw(UtxoAccumulator.BYTES)));
-        in.end();
-        return head;
+        return BincodeReader.readAll(
+                image,
+                in ->
+                        new ChainState(
+                                in.u64(),
+                                in.hash(),
+                                in.u64(),
+                                UtxoAccumulator.fromBytes(in.raw(UtxoAccumulator.BYTES))));
     }
 
     /** Encodes height, round, block, UTXO digest, signature count, then each voter and signature. */
@@ -86,18 +85,19 @@ public final class StoreCodec {
     }
 
     public static CommitCertificate toCertificate(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        CommitCertificate certificate =
-                new CommitCertificate(
-                        in.u64(),
-                        in.u32(),
-                        in.hash(),
-                        in.hash(),
-                        in.list(
-                                SIGNATURE_LENGTH,
-                                () -> new CommitSignature(in.publicKey(), in.signature())));
-        in.end();
-        return certificate;
+        return BincodeReader.readAll(
+                image,
+                in ->
+                        new CommitCertificate(
+                                in.u64(),
+                                in.u32(),
+                                in.hash(),
+                                in.hash(),
+                                in.list(
+                                        SIGNATURE_LENGTH,
+                                        () ->
+                                                new CommitSignature(
+                                                        in.publicKey(), in.signature()))));
     }
 
     /** Returns a certificate's block hash without decoding the signatures. */

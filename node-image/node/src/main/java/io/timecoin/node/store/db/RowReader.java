@@ -132,10 +132,10 @@ public final class RowReader {
                 });
     }
 
-    /** All rows of a column in ascending order, read as the stream is consumed. */
-    public Stream<List<Row>> pages(Column column, int size) {
+    /** The rows of a column from an inclusive start key in ascending order, read as the stream is consumed. */
+    public Stream<List<Row>> pages(Column column, Bytes from, int size) {
         return Stream.iterate(
-                scan(column, Bytes.EMPTY, Bytes.EMPTY, size),
+                scan(column, Bytes.EMPTY, from, size),
                 page -> !page.isEmpty(),
                 page -> scan(column, Bytes.EMPTY, LedgerCodec.after(page.getLast().key()), size));
     }

@@ -8,6 +8,7 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -64,18 +65,13 @@ public final class BlockHashIndex {
                 hashed.filter(range -> range.startsWith(StoreCodec.key(begins)))
                         .map(range -> LedgerCodec.after(range.slice(Long.BYTES, range.length())))
                         .orElse(Bytes.EMPTY);
-        List<Database.Row> page = certificates(from);
-        while (!page.isEmpty()) {
-            List<Database.Row> rows = page;
-            database.write(writes ->
-                    rows.forEach(row ->
-                            put(writes, StoreCodec.blockOf(row.value()).bytes(), row.key())));
-            page = certificates(LedgerCodec.after(page.getLast().key()));
-        }
+        database.rows().pages(Column.CERTIFICATES, from, PAGE).forEach(this::index);
         database.write(writes -> putRange(writes, begins, head));
     }
 
-    private List<Database.Row> certificates(Bytes from) {
-        return database.rows().scan(Column.CERTIFICATES, Bytes.EMPTY, from, PAGE);
+    private void index(List<Database.Row> certificates) {
+        database.write(writes ->
+                certificates.forEach(
+                        row -> put(writes, StoreCodec.blockOf(row.value()).bytes(), row.key())));
     }
 }

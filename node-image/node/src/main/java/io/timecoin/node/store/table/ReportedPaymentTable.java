@@ -3,7 +3,6 @@ package io.timecoin.node.store.table;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.BincodeReader;
 import io.timecoin.node.chain.BincodeWriter;
-import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
@@ -79,12 +78,13 @@ public record ReportedPaymentTable(RowReader rows) {
     }
 
     private static ReportedPayment decode(Bytes value) {
-        BincodeReader in = new BincodeReader(value);
-        Transaction transaction = Bincode.decodeTransaction(in.bytes());
-        ReportedPayment payment =
-                new ReportedPayment(transaction, new PublicKey(in.bytes()), in.hash());
-        in.end();
-        return payment;
+        return BincodeReader.readAll(
+                value,
+                in ->
+                        new ReportedPayment(
+                                Bincode.decodeTransaction(in.bytes()),
+                                new PublicKey(in.bytes()),
+                                in.hash()));
     }
 
     private static Bytes key(Hash txid) {

@@ -46,34 +46,35 @@ class PeersFileTest {
     void theListIsReadOnceAndAgainWhenItChanges() throws Exception {
         replace("- {address: 127.0.0.1:1, name: first}");
 
-        assertThat(file.readIfChanged()).contains(List.of(FIRST));
-        assertThat(file.readIfChanged()).isEmpty();
+        assertThat(file.peers().readIfChanged()).contains(List.of(FIRST));
+        assertThat(file.peers().readIfChanged()).isEmpty();
 
         replace("[{\"address\": \"127.0.0.1:2\", \"name\": \"second\"}]");
 
-        assertThat(file.readIfChanged()).contains(List.of(SECOND));
+        assertThat(file.peers().readIfChanged()).contains(List.of(SECOND));
     }
 
     @Test
     void aBadVersionIsToldOnceAndTheNextGoodOneIsRead() throws Exception {
         replace("- {adress: 127.0.0.1:1}");
 
-        assertThatThrownBy(file::readIfChanged).hasMessageContaining("adress: unknown key");
-        assertThat(file.readIfChanged()).isEmpty();
+        assertThatThrownBy(file.peers()::readIfChanged).hasMessageContaining("adress: unknown key");
+        assertThat(file.peers().readIfChanged()).isEmpty();
 
         replace("- {address: 127.0.0.1:1, name: first}");
 
-        assertThat(file.readIfChanged()).contains(List.of(FIRST));
+        assertThat(file.peers().readIfChanged()).contains(List.of(FIRST));
     }
 
     @Test
     void aMissingFileIsToldAndReadWhenItIsThere() throws Exception {
-        assertThatThrownBy(file::readIfChanged).hasMessageContaining("there is no such file");
-        assertThat(file.readIfChanged()).isEmpty();
+        assertThatThrownBy(file.peers()::readIfChanged)
+                .hasMessageContaining("there is no such file");
+        assertThat(file.peers().readIfChanged()).isEmpty();
 
         replace("- {address: 127.0.0.1:1, name: first}");
 
-        assertThat(file.readIfChanged()).contains(List.of(FIRST));
+        assertThat(file.peers().readIfChanged()).contains(List.of(FIRST));
     }
 
     @Test

@@ -35,12 +35,13 @@ public record FinalityCertificate(Hash txid, long set, List<Approval> approvals)
      * @throws io.timecoin.node.chain.BincodeException if the input is malformed
      */
     public static FinalityCertificate fromBytes(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        FinalityCertificate certificate =
-                new FinalityCertificate(
-                        in.hash(), in.u64(), in.list(MIN_APPROVAL_BYTES, () -> readApproval(in)));
-        in.end();
-        return certificate;
+        return BincodeReader.readAll(
+                image,
+                in ->
+                        new FinalityCertificate(
+                                in.hash(),
+                                in.u64(),
+                                in.list(MIN_APPROVAL_BYTES, () -> readApproval(in))));
     }
 
     private static void write(BincodeWriter out, Approval approval) {

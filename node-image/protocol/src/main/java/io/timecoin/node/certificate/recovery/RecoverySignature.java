@@ -42,14 +42,13 @@ public record RecoverySignature(PublicKey signer, List<Precommit> precommits) {
      * @throws IllegalArgumentException if the input is malformed
      */
     public static RecoverySignature fromBytes(Bytes image) {
-        BincodeReader in = new BincodeReader(image);
-        RecoverySignature signature =
-                new RecoverySignature(
-                        in.publicKey(),
-                        in.list(
-                                Hash.LENGTH + Signature.LENGTH,
-                                () -> new Precommit(in.hash(), in.signature())));
-        in.end();
-        return signature;
+        return BincodeReader.readAll(
+                image,
+                in ->
+                        new RecoverySignature(
+                                in.publicKey(),
+                                in.list(
+                                        Hash.LENGTH + Signature.LENGTH,
+                                        () -> new Precommit(in.hash(), in.signature()))));
     }
 }

@@ -40,10 +40,7 @@ final class StatementCodec {
 
     /** @throws IllegalArgumentException for anything that {@link #write} did not produce */
     static <T> T read(Bytes image, Function<Reader, T> content) {
-        Reader reader = new Reader(new BincodeReader(image));
-        T value = content.apply(reader);
-        reader.in.end();
-        return value;
+        return BincodeReader.readAll(image, in -> content.apply(new Reader(in)));
     }
 
     static final class Writer {
