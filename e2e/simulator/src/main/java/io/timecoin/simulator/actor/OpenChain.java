@@ -121,8 +121,7 @@ public final class OpenChain {
 
     /** Runs until the condition holds, for at most the time of one membership change. */
     public void await(BooleanSupplier condition, String sentence) {
-        simulation.within(
-                network, network.blockInterval().multipliedBy(CHANGE_BLOCKS), condition, sentence);
+        network.await(network.blockInterval().multipliedBy(CHANGE_BLOCKS), condition, sentence);
     }
 
     /** Runs until the node sees that a quorum of the current voters has taken over the locks. */
@@ -142,8 +141,7 @@ public final class OpenChain {
     public void requireLiveness(String circumstances) {
         Transaction payment = spender.pay();
         spender.resubmitUntilInBlock(payment);
-        simulation.within(
-                network,
+        network.await(
                 FINAL_WITHIN,
                 () -> spender.isFinal(payment),
                 "a payment is final " + circumstances);

@@ -68,8 +68,7 @@ public final class SurvivorGroup {
 
     public List<RecoverySignature> sign(RecoveryRecord record) {
         long head = plan(record).headHeight();
-        simulation.within(
-                network,
+        network.await(
                 TIMEOUT,
                 () -> nodes.stream().allMatch(node -> node.height() >= head),
                 "survivors sync");
@@ -105,8 +104,7 @@ public final class SurvivorGroup {
     /** Waits until these nodes are three blocks past the recovery, with its voters and under rule set 3. */
     public void awaitBlocks(RecoveryPlan plan, List<VirtualNode> followers) {
         long height = plan.id().height() + 3;
-        simulation.within(
-                network,
+        network.await(
                 TIMEOUT,
                 () -> followers.stream().allMatch(node -> node.height() >= height),
                 "blocks after the recovery");
@@ -120,8 +118,7 @@ public final class SurvivorGroup {
 
     /** Waits until every survivor has these payments in its blocks. */
     public void awaitInBlocks(Collection<Hash> txids) {
-        simulation.within(
-                network,
+        network.await(
                 TIMEOUT,
                 () ->
                         nodes.stream()

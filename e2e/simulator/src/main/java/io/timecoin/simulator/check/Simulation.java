@@ -140,17 +140,12 @@ public final class Simulation {
         return invariants.stream().mapToLong(Invariants::commits).sum();
     }
 
-    /** Runs until the condition holds and returns the elapsed time; a timeout is a violation. */
+    /** Like {@link VirtualNetwork#await}, and returns the elapsed time. */
     public Duration within(
             VirtualNetwork network, Duration limit, BooleanSupplier condition, String sentence) {
         Instant start = network.now();
-        require(network.runUntil(condition, limit), "not within " + limit + ": " + sentence);
+        network.await(limit, condition, sentence);
         return Duration.between(start, network.now());
-    }
-
-    /** Runs until every running node has the block whose slot opened last. */
-    public void awaitSchedule(VirtualNetwork network, Duration limit, String sentence) {
-        within(network, limit, () -> network.reached(network.due()), sentence);
     }
 
     public void require(boolean holds, String sentence) {

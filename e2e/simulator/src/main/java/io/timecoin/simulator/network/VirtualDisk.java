@@ -18,7 +18,6 @@ import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
-import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.simulated.MemoryFinalityStore;
@@ -189,11 +188,6 @@ public final class VirtualDisk {
                 outpoint -> Optional.ofNullable(unspent.get(outpoint)),
                 payments,
                 recovery);
-    }
-
-    /** Returns the lock on an output. */
-    Optional<OutputLock> lock(OutPoint outpoint) {
-        return payments.lock(outpoint);
     }
 
     /** Returns the output if it is unspent. */

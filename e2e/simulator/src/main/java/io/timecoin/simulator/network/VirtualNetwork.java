@@ -202,6 +202,18 @@ public final class VirtualNetwork {
         return time.runUntil(condition, limit);
     }
 
+    /** Runs until the condition holds; a timeout is a violation. */
+    public void await(Duration limit, BooleanSupplier condition, String sentence) {
+        if (!runUntil(condition, limit)) {
+            throw new Violation("not within " + limit + ": " + sentence);
+        }
+    }
+
+    /** Runs until every running node has the block whose slot opened last. */
+    public void awaitSchedule(Duration limit, String sentence) {
+        await(limit, () -> reached(due()), sentence);
+    }
+
     public void run(Duration duration) {
         time.run(duration);
     }

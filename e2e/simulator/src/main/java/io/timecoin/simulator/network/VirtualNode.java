@@ -106,11 +106,6 @@ public final class VirtualNode {
         return incarnation;
     }
 
-    /** Returns the number of batches written across all restarts. */
-    long writes() {
-        return writes;
-    }
-
     /** Returns the node's local time, including its skew. */
     public Instant clock() {
         return network.now().plus(clockSkew);

@@ -25,10 +25,8 @@ final class BootstrapScenarios {
         VirtualNode late = network.node(3);
         late.config().configure(trusting(network.node(0), 200, 200));
         network.start(late);
-        simulation.awaitSchedule(
-                network,
-                Duration.ofSeconds(10),
-                "a node that trusts the network's block is on schedule");
+        network.awaitSchedule(
+                Duration.ofSeconds(10), "a node that trusts the network's block is on schedule");
 
         VirtualNetwork foreign = withHistory(simulation, HEIGHTS);
         VirtualNode wary = foreign.node(3);
@@ -54,15 +52,10 @@ final class BootstrapScenarios {
         VirtualNode late = network.node(3);
         late.disk().restore(network.node(1).disk());
         network.start(late);
-        simulation.awaitSchedule(
-                network, Duration.ofSeconds(10), "a node with a copy is on schedule");
-        simulation.within(
-                network,
-                Duration.ofMinutes(2),
-                () -> late.disk().lowest() == 1,
-                late + " has all blocks");
-        simulation.within(
-                network,
+        network.awaitSchedule(Duration.ofSeconds(10), "a node with a copy is on schedule");
+        network.await(
+                Duration.ofMinutes(2), () -> late.disk().lowest() == 1, late + " has all blocks");
+        network.await(
                 Duration.ofSeconds(10),
                 () -> network.reached(network.due()) && late.status().sync().backfillLeft() == 0,
                 "all are on schedule");

@@ -18,10 +18,8 @@ final class ByzantineScenarios {
         simulation.corrupt(network, network.node(simulation.random().nextInt(4)));
         network.startAll();
         network.run(Duration.ofSeconds(60));
-        simulation.awaitSchedule(
-                network,
-                Duration.ofSeconds(5),
-                "the chain is on schedule despite an equivocating leader");
+        network.awaitSchedule(
+                Duration.ofSeconds(5), "the chain is on schedule despite an equivocating leader");
     }
 
     static void byzantineSyncPeer(Simulation simulation) {
@@ -32,8 +30,7 @@ final class ByzantineScenarios {
         network.nodes().subList(0, 3).forEach(network::start);
         network.run(Duration.ofSeconds(3));
         network.start(network.node(3));
-        simulation.awaitSchedule(
-                network, Duration.ofSeconds(30), "a node fetches blocks though a peer lies");
+        network.awaitSchedule(Duration.ofSeconds(30), "a node fetches blocks though a peer lies");
     }
 
     static void duplicateKey(Simulation simulation) {
@@ -51,7 +48,7 @@ final class ByzantineScenarios {
             }
         }
         second.crash();
-        simulation.awaitSchedule(
-                network, Duration.ofSeconds(10), "all are on schedule without the second process");
+        network.awaitSchedule(
+                Duration.ofSeconds(10), "all are on schedule without the second process");
     }
 }

@@ -66,7 +66,7 @@ final class CapacityScenarios {
                     network.run(STARTUP_TIME);
                 }
             }
-            requireInBlocks(simulation, network, payments);
+            requireInBlocks(network, payments);
         }
     }
 
@@ -85,7 +85,7 @@ final class CapacityScenarios {
         Transaction coins = treasury.pay(1, payments);
         simulation.require(
                 becomesFinal(network, network.node(0), coins), describe(coins) + " is refused");
-        requireInBlocks(simulation, network, List.of(coins));
+        requireInBlocks(network, List.of(coins));
         long height = network.height() + 1;
         network.run(
                 Duration.between(network.now(), network.genesis().slotTime(height))
@@ -106,11 +106,8 @@ final class CapacityScenarios {
         }
         network.run(Duration.between(network.now(), network.genesis().slotTime(height)));
 
-        simulation.within(
-                network,
-                Duration.ofSeconds(2),
-                () -> network.reached(height),
-                "the full block is decided");
+        network.await(
+                Duration.ofSeconds(2), () -> network.reached(height), "the full block is decided");
         CertifiedBlock block = network.node(0).block(height).orElseThrow();
         long bytes = Bincode.size(block.block());
         simulation.require(block.certificate().round() == 0, "the full block needs further rounds");
@@ -126,7 +123,7 @@ final class CapacityScenarios {
 
         List<Transaction> chain = submitChain(simulation, network, new Treasury(network), 1_000);
 
-        requireInBlocks(simulation, network, chain);
+        requireInBlocks(network, chain);
         simulation.require(network.height() == height + 1, "the chain takes several blocks");
     }
 
@@ -156,23 +153,20 @@ final class CapacityScenarios {
             restart(network, node, true);
         }
         network.nodes().forEach(node -> node.deliver(new NodeEvent.RolloutKnown(true)));
-        simulation.within(
-                network,
+        network.await(
                 TEN_MINUTES,
                 () ->
                         network.nodes().stream()
                                 .allMatch(node -> node.disk().rules().allowsLongChains()),
                 "the rule set for long chains activates");
-        requireInBlocks(
-                simulation, network, submitChain(simulation, network, treasury, 4 * SHORT_CHAIN));
+        requireInBlocks(network, submitChain(simulation, network, treasury, 4 * SHORT_CHAIN));
     }
 
     /** Checks the chain length limit; {@code meanwhile} runs while the longest allowed chain is pending. */
     private static void requireShortChains(
             Simulation simulation, VirtualNetwork network, Treasury treasury, Runnable meanwhile) {
         long next = network.height() + 1;
-        simulation.within(
-                network, TEN_MINUTES, () -> network.reached(next), "the next block comes");
+        network.await(TEN_MINUTES, () -> network.reached(next), "the next block comes");
         List<Transaction> chain = submitChain(simulation, network, treasury, SHORT_CHAIN);
         Transaction beyond = treasury.pay(1, 1);
         for (VirtualNode node : network.nodes()) {
@@ -181,11 +175,11 @@ final class CapacityScenarios {
                     "a long chain begins before the rollout is final");
         }
         meanwhile.run();
-        requireInBlocks(simulation, network, chain);
+        requireInBlocks(network, chain);
         simulation.require(
                 becomesFinal(network, network.node(0), beyond),
                 "a block makes no room in the chain");
-        requireInBlocks(simulation, network, List.of(beyond));
+        requireInBlocks(network, List.of(beyond));
     }
 
     private static void restart(VirtualNetwork network, VirtualNode node, boolean upgraded) {
@@ -227,11 +221,9 @@ final class CapacityScenarios {
                 FINALITY_TIMEOUT);
     }
 
-    private static void requireInBlocks(
-            Simulation simulation, VirtualNetwork network, List<Transaction> payments) {
+    private static void requireInBlocks(VirtualNetwork network, List<Transaction> payments) {
         List<Hash> newestFirst = payments.reversed().stream().map(Transaction::txid).toList();
-        simulation.within(
-                network,
+        network.await(
                 network.blockInterval().multipliedBy(InclusionChecker.BLOCKS),
                 () ->
                         network.nodes().stream()

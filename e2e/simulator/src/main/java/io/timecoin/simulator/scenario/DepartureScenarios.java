@@ -34,13 +34,11 @@ final class DepartureScenarios {
 
         operator.scale(3);
 
-        simulation.within(
-                network, Duration.ofMinutes(2), () -> !chain.isVoter(leaver), leaver + " has left");
+        network.await(Duration.ofMinutes(2), () -> !chain.isVoter(leaver), leaver + " has left");
         network.run(REPORTS_LOST);
         leaver.replaceSoftware(Optional.empty());
         chain.requireLiveness("after " + leaver + " has left");
-        simulation.within(
-                network, Duration.ofMinutes(2), () -> !leaver.isUp(), leaver + " is stopped");
+        network.await(Duration.ofMinutes(2), () -> !leaver.isUp(), leaver + " is stopped");
     }
 
     /** Of six voters, two are down. A third must wait to leave until one returns, as five would lack a quorum. */
@@ -80,8 +78,7 @@ final class DepartureScenarios {
 
         chain.requireLiveness("after two owners have asked to leave");
         simulation.require(chain.seats() == 6, "not exactly one of them has left");
-        simulation.within(
-                network,
+        network.await(
                 hour.multipliedBy(2),
                 () -> leavers.stream().noneMatch(chain::isVoter),
                 "both have left");

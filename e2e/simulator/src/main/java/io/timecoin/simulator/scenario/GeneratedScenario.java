@@ -115,12 +115,11 @@ final class GeneratedScenario {
         RandomFaultScenarios.repair(network);
         OverloadScenarios.runAllAt(network, 1);
         long next = network.height() + 1;
-        simulation.within(
-                network,
+        network.await(
                 RECOVERY_TIMEOUT.plus(network.blockInterval()),
                 () -> network.reached(next),
                 "blocks resume");
-        owner.pay(simulation);
+        owner.pay();
         PaymentScenarios.settle(simulation, network, spender);
     }
 

@@ -42,8 +42,7 @@ public final class InfrastructureScenarios {
         }
         full.cancelCrash();
         network.startAll();
-        simulation.awaitSchedule(
-                network, Duration.ofSeconds(8), full + " has space again and is back");
+        network.awaitSchedule(Duration.ofSeconds(8), full + " has space again and is back");
     }
 
     static void minorityPartition(Simulation simulation) {
@@ -56,8 +55,7 @@ public final class InfrastructureScenarios {
             simulation.require(lonely.height() <= alone + 1, lonely + " decides alone");
             simulation.require(network.height() >= network.due() - 1, "three of four are held up");
             network.heal();
-            simulation.awaitSchedule(
-                    network, Duration.ofSeconds(8), lonely + " is back after " + length);
+            network.awaitSchedule(Duration.ofSeconds(8), lonely + " is back after " + length);
         }
     }
 
@@ -69,7 +67,7 @@ public final class InfrastructureScenarios {
             network.run(Duration.ofSeconds(simulation.random().nextInt(10, 60)));
             simulation.require(network.height() <= before + 1, "a half decides alone");
             network.heal();
-            simulation.awaitSchedule(network, Duration.ofSeconds(20), "all are on schedule");
+            network.awaitSchedule(Duration.ofSeconds(20), "all are on schedule");
         }
     }
 
@@ -92,7 +90,7 @@ public final class InfrastructureScenarios {
                     network.up().stream().allMatch(node -> node.status().readiness().ready()),
                     "a node that reaches the others through a relay is not ready");
             network.start(third);
-            simulation.awaitSchedule(network, Duration.ofSeconds(8), third + " is back");
+            network.awaitSchedule(Duration.ofSeconds(8), third + " is back");
         }
     }
 
@@ -104,8 +102,7 @@ public final class InfrastructureScenarios {
             node.moveTo(new PeerAddress(node + ".example", node.address().port()));
             network.links().disconnect(node);
         }
-        simulation.within(
-                network,
+        network.await(
                 Duration.ofMinutes(3),
                 () -> network.links().connection(network.node(0), network.node(1)).isPresent(),
                 "the two are connected again");
@@ -132,7 +129,7 @@ public final class InfrastructureScenarios {
             simulation.require(
                     network.height() >= network.due() - 2, "a wrong clock and a crash stop all");
             network.start(right);
-            simulation.awaitSchedule(network, Duration.ofSeconds(4), right + " is back");
+            network.awaitSchedule(Duration.ofSeconds(4), right + " is back");
         }
     }
 
@@ -144,9 +141,7 @@ public final class InfrastructureScenarios {
         network.startAll();
         network.run(Duration.ofSeconds(simulation.random().nextInt(5, 60)));
         slow.forEach(node -> node.skewClock(Duration.ZERO));
-        simulation.awaitSchedule(
-                network,
-                Duration.ofSeconds(20),
-                "all are on schedule after the clocks were corrected");
+        network.awaitSchedule(
+                Duration.ofSeconds(20), "all are on schedule after the clocks were corrected");
     }
 }

@@ -43,16 +43,13 @@ public final class MembershipScenarios {
         crashAndRestart(simulation, network, network.node(simulation.random().nextInt(4)));
         VirtualNode sixth = join(simulation, network, registrar, "masternode 5");
         for (VirtualNode node : List.of(fifth, sixth)) {
-            simulation.within(
-                    network,
-                    PROPOSAL_TIMEOUT,
-                    () -> simulation.hasProposed(node),
-                    node + " has proposed");
+            network.await(
+                    PROPOSAL_TIMEOUT, () -> simulation.hasProposed(node), node + " has proposed");
         }
         crashAndRestart(simulation, network, network.node(simulation.random().nextInt(6)));
         leave(simulation, network, registrar, simulation.random().nextBoolean() ? fifth : sixth);
         leave(simulation, network, registrar, network.node(4));
-        simulation.awaitSchedule(network, SYNC_TIMEOUT, "all are on schedule");
+        network.awaitSchedule(SYNC_TIMEOUT, "all are on schedule");
         spender.stop();
         PaymentScenarios.settle(simulation, network, spender);
     }
@@ -65,18 +62,15 @@ public final class MembershipScenarios {
             String name) {
         VirtualNode node = network.add(network.keys().signer(name));
         network.start(node);
-        simulation.within(
-                network,
+        network.await(
                 SYNC_TIMEOUT,
                 () -> node.height() >= network.due() && node.status().synced(),
                 node + " follows the chain");
         simulation.require(
                 node.disk().record().isEmpty(), node + " signs although it is not a masternode");
         registrar.join(node);
-        simulation.within(
-                network, CHANGE_TIMEOUT, () -> registrar.isMember(node), node + " is a masternode");
-        simulation.within(
-                network, CHANGE_TIMEOUT, () -> node.disk().record().isPresent(), node + " votes");
+        network.await(CHANGE_TIMEOUT, () -> registrar.isMember(node), node + " is a masternode");
+        network.await(CHANGE_TIMEOUT, () -> node.disk().record().isPresent(), node + " votes");
         return node;
     }
 
@@ -87,11 +81,7 @@ public final class MembershipScenarios {
             SimulatedRegistrar registrar,
             VirtualNode node) {
         registrar.leave(node);
-        simulation.within(
-                network,
-                CHANGE_TIMEOUT,
-                () -> !registrar.isMember(node),
-                node + " is deregistered");
+        simulation.within(network, CHANGE_TIMEOUT, () -> !registrar.isMember(node), node + " is deregistered");
         network.remove(node);
     }
 
@@ -101,7 +91,7 @@ public final class MembershipScenarios {
         node.crash();
         network.run(Duration.ofMillis(simulation.random().nextInt(1, 3_000)));
         network.start(node);
-        simulation.awaitSchedule(network, SYNC_TIMEOUT, node + " is back");
+        network.awaitSchedule(SYNC_TIMEOUT, node + " is back");
     }
 
     /** Masternodes join and leave, one at a time, amid random faults and double spends. */
@@ -137,7 +127,7 @@ public final class MembershipScenarios {
         RandomFaultScenarios.run(simulation, network);
         churn.stop();
         spender.stop();
-        simulation.within(network, RECOVERY_TIMEOUT, churn::isDone, "the last change is done");
+        network.await(RECOVERY_TIMEOUT, churn::isDone, "the last change is done");
         PaymentScenarios.settle(simulation, network, spender);
         simulation.require(
                 network.highest().disk().membership().number() > 0, "the membership never changed");

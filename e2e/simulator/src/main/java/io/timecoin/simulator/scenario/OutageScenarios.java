@@ -28,7 +28,7 @@ public final class OutageScenarios {
     public static VirtualNetwork running(Simulation simulation, int size) {
         VirtualNetwork network = simulation.network(size);
         network.startAll();
-        simulation.within(network, TIMEOUT, () -> network.reached(3), "the first heights");
+        network.await(TIMEOUT, () -> network.reached(3), "the first heights");
         return network;
     }
 
@@ -55,19 +55,16 @@ public final class OutageScenarios {
             VirtualNode late = network.node(simulation.random().nextInt(4));
             late.crash();
             long goal = late.height() + missed;
-            simulation.within(
-                    network,
+            network.await(
                     Duration.ofSeconds(10 + 4L * missed),
                     () -> network.height() >= goal,
                     "three of four continue");
             network.start(late);
-            simulation.within(
-                    network,
+            network.await(
                     Duration.ofSeconds(3),
                     () -> !late.status().peers().isEmpty(),
                     late + " has a peer");
-            simulation.within(
-                    network,
+            network.await(
                     Duration.ofSeconds(missed <= 5 ? 1 : 2),
                     () -> late.height() >= goal,
                     "a node " + missed + " blocks behind is back");
@@ -78,7 +75,7 @@ public final class OutageScenarios {
         VirtualNetwork network = simulation.network(4);
         network.run(Duration.ofSeconds(200));
         network.startAll();
-        simulation.awaitSchedule(network, TIMEOUT, "all are on schedule");
+        network.awaitSchedule(TIMEOUT, "all are on schedule");
     }
 
     static void someAheadSomeBehind(Simulation simulation) {
@@ -90,7 +87,7 @@ public final class OutageScenarios {
         network.crashAll();
         network.run(Duration.ofSeconds(30));
         network.startAll();
-        simulation.awaitSchedule(network, TIMEOUT, "all are on schedule");
+        network.awaitSchedule(TIMEOUT, "all are on schedule");
     }
 
     static void leaderSilent(Simulation simulation) {
@@ -105,23 +102,19 @@ public final class OutageScenarios {
             network.conditions().latency(links.least(), links.most());
             for (int i = 0; i < 5; i++) {
                 network.run(Duration.ofSeconds(6));
-                silenceNextLeader(simulation, network, links.limit());
+                silenceNextLeader(network, links.limit());
             }
         }
     }
 
-    private static void silenceNextLeader(
-            Simulation simulation, VirtualNetwork network, Duration limit) {
+    private static void silenceNextLeader(VirtualNetwork network, Duration limit) {
         long next = network.due() + 1;
         Instant slot = network.genesis().slotTime(next);
         network.run(Duration.between(network.now(), slot).minusMillis(100));
         VirtualNode leader = network.nextLeader();
         leader.crash();
-        simulation.within(
-                network,
-                limit.plusMillis(100),
-                () -> network.reached(next),
-                "the next leader's block");
+        network.await(
+                limit.plusMillis(100), () -> network.reached(next), "the next leader's block");
         network.start(leader);
     }
 
@@ -133,7 +126,7 @@ public final class OutageScenarios {
         network.run(Duration.ofSeconds(60));
         simulation.require(network.height() <= stopped + 1, "two of four decide alone");
         network.startAll();
-        simulation.awaitSchedule(network, TIMEOUT, "all are on schedule");
+        network.awaitSchedule(TIMEOUT, "all are on schedule");
     }
 
     static void majorityRestart(Simulation simulation) {
@@ -144,8 +137,7 @@ public final class OutageScenarios {
             network.run(Duration.ofMillis(simulation.random().nextInt(1, 2_000)));
             network.startAll();
             long next = network.height() + 1;
-            simulation.within(
-                    network,
+            network.await(
                     Duration.ofSeconds(6),
                     () -> network.reached(next),
                     "a block after the restart of three of four");
@@ -157,10 +149,8 @@ public final class OutageScenarios {
         network.crashAll();
         network.run(VirtualNetwork.BLOCK_INTERVAL.multipliedBy(OUTAGE_HEIGHTS));
         network.startAll();
-        simulation.awaitSchedule(
-                network,
-                TIMEOUT.plusSeconds(OUTAGE_HEIGHTS / CATCH_UP_RATE),
-                "all are on schedule");
+        network.awaitSchedule(
+                TIMEOUT.plusSeconds(OUTAGE_HEIGHTS / CATCH_UP_RATE), "all are on schedule");
     }
 
     static void rollingUpgrade(Simulation simulation) {
@@ -170,7 +160,7 @@ public final class OutageScenarios {
             network.run(Duration.ofMillis(simulation.random().nextInt(100, 5_000)));
             node.config().runVersion("1.1.0");
             network.start(node);
-            simulation.awaitSchedule(network, Duration.ofSeconds(4), node + " is back");
+            network.awaitSchedule(Duration.ofSeconds(4), node + " is back");
             network.run(Duration.ofSeconds(4));
         }
     }
@@ -182,16 +172,14 @@ public final class OutageScenarios {
                 VirtualNode victim = network.node(simulation.random().nextInt(3));
                 victim.crashAt(point, moment);
                 network.startAll();
-                simulation.within(
-                        network,
+                network.await(
                         Duration.ofSeconds(60),
                         () -> !victim.isUp(),
                         "write " + point + " of " + victim);
                 network.run(Duration.ofMillis(simulation.random().nextInt(1, 1_000)));
                 network.start(victim);
                 long next = network.height() + 2;
-                simulation.within(
-                        network,
+                network.await(
                         TIMEOUT,
                         () -> network.reached(next),
                         "blocks after the crash of %s at write %d, %s"

@@ -45,8 +45,8 @@ final class OverloadScenarios {
         runAllAt(network, 1);
 
         long next = network.height() + 1;
-        simulation.within(network, RESUMED_WITHIN, () -> network.reached(next), "blocks resume");
-        owner.pay(simulation);
+        network.await(RESUMED_WITHIN, () -> network.reached(next), "blocks resume");
+        owner.pay();
     }
 
     /** Twenty-five nodes start together on two cores, with three overdue blocks. */
@@ -57,7 +57,7 @@ final class OverloadScenarios {
         runAllAt(network, 2.0 / voters);
         network.startAll();
 
-        simulation.within(network, Duration.ofMinutes(1), () -> network.reached(3), "three blocks");
+        network.await(Duration.ofMinutes(1), () -> network.reached(3), "three blocks");
         network.run(Duration.ofSeconds(30));
 
         List<Long> begun =
@@ -121,7 +121,7 @@ final class OverloadScenarios {
                 new SimulatedRegistrar(network, simulation.random(), spender),
                 "masternode 4");
 
-        owner.pay(simulation);
+        owner.pay();
     }
 
     /** A voter reports 200 MB of invented spends to another. */

@@ -34,8 +34,7 @@ final class PaymentScenarios {
         network.run(LOAD_TIME);
         spender.stop();
         Set<Hash> all = spender.txids();
-        simulation.within(
-                network,
+        network.await(
                 SETTLE_TIMEOUT,
                 () ->
                         network.nodes().stream()
@@ -58,8 +57,7 @@ final class PaymentScenarios {
 
     /** Requires that no final payment is lost and no coin is certified twice. */
     static void settle(Simulation simulation, VirtualNetwork network, Spender spender) {
-        simulation.within(
-                network,
+        network.await(
                 SETTLE_TIMEOUT.multipliedBy(
                         network.blockInterval().dividedBy(VirtualNetwork.BLOCK_INTERVAL)),
                 () -> network.nodes().stream().allMatch(node -> isSettled(network, node)),

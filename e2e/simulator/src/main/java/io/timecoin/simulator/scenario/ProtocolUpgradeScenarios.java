@@ -55,8 +55,7 @@ final class ProtocolUpgradeScenarios {
                 () -> last.deliver(new NodeEvent.RolloutKnown(true)));
         RandomFaultScenarios.run(simulation, network);
         spender.stop();
-        simulation.within(
-                network,
+        network.await(
                 ACTIVATION_TIMEOUT,
                 () -> haveStored(network, RuleSet.NEWEST),
                 "all follow the newest rules");
@@ -83,8 +82,7 @@ final class ProtocolUpgradeScenarios {
         simulation.require(
                 chain.registrar().isRegistered(gone), gone + " is deregistered too early");
 
-        simulation.within(
-                network,
+        network.await(
                 ABSENT.minus(AWAY),
                 () -> !chain.registrar().isRegistered(gone),
                 gone + " is deregistered");

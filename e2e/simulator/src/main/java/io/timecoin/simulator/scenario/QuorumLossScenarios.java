@@ -75,7 +75,7 @@ final class QuorumLossScenarios {
         // The payment is too new for round 0, so the blocks of the two rounds differ.
         network.run(Duration.ofMillis(500));
         late.deliver(new NodeEvent.Submitted(0, new Treasury(network).pay(1, 1)));
-        simulation.within(network, TIMEOUT, () -> commits.height() == height, "one voter commits");
+        network.await(TIMEOUT, () -> commits.height() == height, "one voter commits");
         simulation.require(
                 !lock(early).block().equals(lock(late).block()),
                 "both survivors are locked on one block");
@@ -91,8 +91,7 @@ final class QuorumLossScenarios {
         VirtualNetwork network = lockedOnDeparture(simulation, 2);
         List<VirtualNode> two = network.nodes().subList(0, 2);
         long head = two.getFirst().height();
-        simulation.within(
-                network, TIMEOUT, () -> network.height() > head + 2, "the other three continue");
+        network.await(TIMEOUT, () -> network.height() > head + 2, "the other three continue");
         SurvivorGroup tooFew = new SurvivorGroup(simulation, network, two);
         RecoveryRecord record = tooFew.declare();
         simulation.require(
@@ -103,8 +102,7 @@ final class QuorumLossScenarios {
         network.conditions().stopDropping();
         network.node(2).crash();
         long next = network.height() + 2;
-        simulation.within(
-                network,
+        network.await(
                 TIMEOUT,
                 () -> two.getLast().height() >= next && network.height() > next,
                 "it votes again");
@@ -135,7 +133,7 @@ final class QuorumLossScenarios {
                         simulation.random(),
                         new Spender(network, simulation.random(), false))
                 .leave(network.node(0));
-        simulation.within(network, TIMEOUT, () -> network.members().size() == 4, "a voter leaves");
+        network.await(TIMEOUT, () -> network.members().size() == 4, "a voter leaves");
         return network;
     }
 

@@ -59,9 +59,9 @@ public final class RandomFaultScenarios {
         }
         repair(network);
         long next = network.height() + 2;
-        simulation.within(network, RECOVERY_TIMEOUT, () -> network.reached(next), "blocks resume");
-        simulation.awaitSchedule(
-                network, RECOVERY_TIMEOUT.plusSeconds(network.due() - next), "all are on schedule");
+        network.await(RECOVERY_TIMEOUT, () -> network.reached(next), "blocks resume");
+        network.awaitSchedule(
+                RECOVERY_TIMEOUT.plusSeconds(network.due() - next), "all are on schedule");
     }
 
     private static void injectFault(Random random, VirtualNetwork network) {

@@ -111,8 +111,7 @@ final class RegistrationScenarios {
 
         operator.apply(RolloutCoreScenarios.CURRENT);
 
-        simulation.within(
-                network,
+        network.await(
                 Duration.ofMinutes(2),
                 () -> guests.stream().allMatch(chain::isStandby),
                 "both guests are standbys");

@@ -20,10 +20,8 @@ final class ResyncScenarios {
 
         VirtualNode late = network.node(3);
         network.start(late);
-        simulation.awaitSchedule(
-                network,
-                Duration.ofSeconds(5),
-                "a node that missed " + blocksMissed + " blocks is back");
+        network.awaitSchedule(
+                Duration.ofSeconds(5), "a node that missed " + blocksMissed + " blocks is back");
     }
 
     /**
@@ -47,9 +45,8 @@ final class ResyncScenarios {
                 network.run(Duration.ofMillis(simulation.random().nextInt(1_500)));
                 network.start(node);
             }
-            simulation.awaitSchedule(network, Duration.ofSeconds(20), "all are on schedule");
-            simulation.within(
-                    network,
+            network.awaitSchedule(Duration.ofSeconds(20), "all are on schedule");
+            network.await(
                     Duration.ofSeconds(20),
                     () -> victim.disk().record().isPresent(),
                     victim + " signs again");
@@ -71,7 +68,7 @@ final class ResyncScenarios {
                 victim.disk().record().equals(signed), victim + " loses its signing state");
 
         network.startAll();
-        simulation.awaitSchedule(network, Duration.ofSeconds(20), "all are on schedule");
+        network.awaitSchedule(Duration.ofSeconds(20), "all are on schedule");
         network.run(Duration.ofSeconds(4));
         simulation.require(!victim.disk().record().equals(signed), victim + " does not sign again");
     }

@@ -43,8 +43,7 @@ final class RewindScenarios {
         long dropped = rewind.rewindAll();
         long height = dropped + simulation.random().nextInt(-6, 6);
         rewind.voters.forEach(rewind.network::start);
-        simulation.within(
-                rewind.network,
+        rewind.network.await(
                 OBSERVATION_TIME,
                 () -> rewind.voters.stream().allMatch(voter -> voter.height() >= height),
                 "the rewound chain continues");

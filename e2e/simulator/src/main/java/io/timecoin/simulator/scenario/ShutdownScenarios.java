@@ -39,7 +39,7 @@ public final class ShutdownScenarios {
         MasternodeOwners owners = new MasternodeOwners(simulation, network, 2_000);
         owners.expectNoFaults();
         network.nodes().forEach(owners::requestShutdown);
-        simulation.within(network, RESTART_TIMEOUT, owners::areDone, "all have been stopped");
+        network.await(RESTART_TIMEOUT, owners::areDone, "all have been stopped");
         for (VirtualNode node : network.nodes()) {
             simulation.require(node.status().chain().missedSlots() == 0, node + " missed a slot");
         }
@@ -64,8 +64,7 @@ public final class ShutdownScenarios {
                         Duration.ofMillis(random.nextInt(3_000, 12_000)),
                         () -> network.start(node));
             }
-            simulation.within(
-                    network,
+            network.await(
                     WAVE_TIMEOUT,
                     () -> network.down().isEmpty() && network.reached(network.due()),
                     "the wave is back");
@@ -99,11 +98,7 @@ public final class ShutdownScenarios {
         }
         owners.heal();
         network.conditions().resetLatency();
-        simulation.within(
-                network,
-                Duration.ofMinutes(3),
-                owners::areDone,
-                "all have been stopped and are back");
+        network.await(Duration.ofMinutes(3), owners::areDone, "all have been stopped and are back");
     }
 
     private static void injectFault(

@@ -129,8 +129,7 @@ final class UnseatingScenarios {
 
         network.partition(Set.of(isolated));
         // Each block needs the liar, so most take several rounds.
-        simulation.within(
-                network,
+        network.await(
                 SLOW_BLOCKS.hour().multipliedBy(100),
                 () -> network.height() >= end,
                 "two hours of blocks are decided");
@@ -168,8 +167,7 @@ final class UnseatingScenarios {
 
         simulation.require(network.reached(network.due() - 1), "four of five do not catch up");
         simulation.require(chain.membership().number() == 0, "time without blocks costs a seat");
-        simulation.within(
-                network,
+        network.await(
                 PACE.hour().multipliedBy(3),
                 () -> chain.isStandby(last),
                 last + " is unseated after an hour of blocks");
@@ -200,11 +198,7 @@ final class UnseatingScenarios {
         simulation.require(chain.isStandby(dead), dead + " is deregistered within six days");
         network.run(day.multipliedBy(2));
 
-        simulation.within(
-                network,
-                day.multipliedBy(2),
-                () -> !chain.isStandby(dead),
-                dead + " is deregistered");
+        network.await(day.multipliedBy(2), () -> !chain.isStandby(dead), dead + " is deregistered");
         chain.runBlocks(2);
         simulation.require(chain.isStandby(live), live + " sends heartbeats and is deregistered");
         simulation.require(chain.isVoter(deadVoter), "the fourth voter loses its seat");
