@@ -29,7 +29,6 @@ import io.timecoin.simulator.network.Timescale;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,11 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-
 import io.timecoin.node.crypto.PerThread;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.File;
 import java.nio.file.Files;
 import java.security.SecureRandom;
@@ -18,6 +14,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 /** The core is deterministic: the same events give the same effects on every machine (node-image/FAULTS.md). */
 class CorePurityTest {

@@ -2,10 +2,8 @@ package io.timecoin.simulator.actor;
 
 import io.timecoin.node.chain.SpendProof;
 import io.timecoin.node.chain.Transaction;
-import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 import java.util.List;
 

@@ -8,7 +8,6 @@ import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.Timescale;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

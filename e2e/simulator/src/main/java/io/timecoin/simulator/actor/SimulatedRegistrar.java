@@ -13,7 +13,6 @@ import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.simulator.network.VirtualDisk;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -10,7 +10,6 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

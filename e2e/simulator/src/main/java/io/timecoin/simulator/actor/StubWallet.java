@@ -15,7 +15,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.simulator.network.VirtualNetwork;
-
 import java.util.Collections;
 import java.util.List;
 

@@ -8,7 +8,6 @@ import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.simulator.network.VirtualNetwork;
-
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;

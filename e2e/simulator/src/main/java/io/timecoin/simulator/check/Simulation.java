@@ -11,7 +11,6 @@ import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -16,7 +16,6 @@ import io.timecoin.node.wire.MasternodeMessage.SlotCount;
 import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

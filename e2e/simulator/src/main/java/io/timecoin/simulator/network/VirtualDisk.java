@@ -22,7 +22,6 @@ import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.recovery.RecoveryState;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.sync.BlockSource;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

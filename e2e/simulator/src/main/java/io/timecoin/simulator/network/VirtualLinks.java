@@ -8,7 +8,6 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.wire.Message;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -10,7 +10,6 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.StubSignatures;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -21,7 +21,6 @@ import io.timecoin.node.recovery.RecoveryRequest;
 import io.timecoin.node.shutdown.ShutdownReason;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.wire.Message;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

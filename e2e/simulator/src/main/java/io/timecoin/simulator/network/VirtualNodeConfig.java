@@ -15,7 +15,6 @@ import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.wire.Capability;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

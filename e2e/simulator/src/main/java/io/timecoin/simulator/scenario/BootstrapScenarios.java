@@ -7,7 +7,6 @@ import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.ChainGenerator;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

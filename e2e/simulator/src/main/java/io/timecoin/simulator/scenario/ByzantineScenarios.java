@@ -4,7 +4,6 @@ import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.ChainGenerator;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 
 /** Defines scenarios in which fewer than a third of the masternodes are Byzantine. */

@@ -9,7 +9,6 @@ import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.Timescale;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -81,7 +80,11 @@ public final class MembershipScenarios {
             SimulatedRegistrar registrar,
             VirtualNode node) {
         registrar.leave(node);
-        simulation.within(network, CHANGE_TIMEOUT, () -> !registrar.isMember(node), node + " is deregistered");
+        simulation.within(
+                network,
+                CHANGE_TIMEOUT,
+                () -> !registrar.isMember(node),
+                node + " is deregistered");
         network.remove(node);
     }
 

@@ -4,7 +4,6 @@ import io.timecoin.simulator.check.Simulation;
 import io.timecoin.simulator.network.CrashPoint;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

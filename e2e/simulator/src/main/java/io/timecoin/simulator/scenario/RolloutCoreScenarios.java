@@ -117,7 +117,9 @@ final class RolloutCoreScenarios {
     /** Runs until the rollout of the current spec has ended, with any outcome. */
     static RolloutStatus end(
             Simulation simulation, VirtualNetwork network, VirtualOperator operator) {
-        simulation.within(network, BACKSTOP_TIMEOUT,
+        simulation.within(
+                network,
+                BACKSTOP_TIMEOUT,
                 () -> operator.rollout().map(RolloutStatus::completedAt).isPresent(),
                 "the rollout ends");
         return operator.rollout().orElseThrow();

@@ -1,13 +1,13 @@
 package io.timecoin.simulator.scenario;
 
 import io.timecoin.simulator.check.Simulation;
-
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Lists the simulator's scenarios. Each is a script of faults and expectations that a seed varies. */
+@SuppressWarnings("ImmutableEnumChecker") // the scripts are static methods
 public enum Scenario {
     EVERY_SLOT(OutageScenarios::everySlot),
     ONE_NODE_BEHIND(OutageScenarios::oneNodeBehind),
@@ -91,7 +91,6 @@ public enum Scenario {
     REPORT_FLOOD(OverloadScenarios::reportFlood),
     GENERATED(GeneratedScenario::run);
 
-    @SuppressWarnings("ImmutableEnumChecker") // the scripts are static methods
     private final Consumer<Simulation> script;
 
     Scenario(Consumer<Simulation> script) {

@@ -7,7 +7,6 @@ import io.timecoin.node.wire.Message;
 import io.timecoin.simulator.network.NetworkObserver;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,7 +5,6 @@ import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -15,7 +15,6 @@ import io.timecoin.node.consensus.ConsensusRecord.ValidBlock;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -22,7 +22,6 @@ import io.timecoin.node.wire.ExtensionMessage.ChainStatus;
 import io.timecoin.node.wire.ExtensionMessage.GetCertifiedBlocks;
 import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
 import io.timecoin.node.wire.Message;
-
 import java.util.List;
 import java.util.Optional;
 

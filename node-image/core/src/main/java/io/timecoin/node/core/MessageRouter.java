@@ -33,7 +33,6 @@ import io.timecoin.node.wire.StopMessage;
 import io.timecoin.node.wire.TransactionMessage;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.node.wire.UtxoMessage;
-
 import java.util.Optional;
 
 /** Dispatches each peer message to the component that handles it. */

@@ -24,7 +24,6 @@ import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.StopMessage;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

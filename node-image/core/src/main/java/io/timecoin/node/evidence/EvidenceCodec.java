@@ -14,7 +14,6 @@ import io.timecoin.node.evidence.Evidence.SignedBlock;
 import io.timecoin.node.evidence.Evidence.TwoApprovals;
 import io.timecoin.node.evidence.Evidence.TwoProposals;
 import io.timecoin.node.evidence.Evidence.TwoVotes;
-
 import java.util.Optional;
 import java.util.OptionalInt;
 

@@ -34,7 +34,6 @@ import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.finality.mempool.TopologicalSort;
 import io.timecoin.node.step.BoundedMap;
 import io.timecoin.node.step.Step;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +65,6 @@ public final class Finality {
     private final Set<Hash> confirmed =
             Collections.newSetFromMap(new BoundedMap<>(MAX_RECENTLY_CONFIRMED));
 
-    private final Orphans orphans = new Orphans();
     private final Step<FinalityEffect> step = new Step<>();
     private final Locks locks;
     private final MempoolView contents;
@@ -77,7 +75,6 @@ public final class Finality {
     private final Approvals approvals;
     private final ApprovalProbe probe;
     private final DoubleApprovalDetector doubles;
-    private final Certificates certificates;
     private final Certifier certifier;
     private final TransactionIntake intake;
     private final BackPressure backPressure;
@@ -95,7 +92,8 @@ public final class Finality {
         this.set = chain.set();
         this.locks = new Locks(stored);
         this.early = new EarlyApprovals(chain);
-        this.certificates = new Certificates(stored, step);
+        Orphans orphans = new Orphans();
+        Certificates certificates = new Certificates(stored, step);
         this.backPressure = new BackPressure(chain, pool);
         this.contents = new MempoolView(chain, pool, stored, certificates);
         this.rebroadcaster = new Rebroadcaster(chain, pool, orphans, certificates, step);

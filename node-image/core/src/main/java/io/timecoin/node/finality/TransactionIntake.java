@@ -20,7 +20,6 @@ import io.timecoin.node.finality.mempool.PendingState.Waiting;
 import io.timecoin.node.finality.mempool.PendingTransaction;
 import io.timecoin.node.finality.mempool.SpendableOutputs;
 import io.timecoin.node.step.Step;
-
 import java.util.Optional;
 import java.util.Set;
 

@@ -4,7 +4,6 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.Heartbeat;
 import io.timecoin.node.masternode.Member;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -12,7 +12,6 @@ import io.timecoin.node.peers.api.PeerTimer;
 import io.timecoin.node.peers.api.PeersSnapshot.MissingPeer;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.step.Step;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

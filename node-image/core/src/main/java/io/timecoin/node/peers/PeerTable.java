@@ -21,7 +21,6 @@ import io.timecoin.node.peers.handshake.HandshakeRules;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -12,7 +12,6 @@ import io.timecoin.node.sync.SyncTimer.BackfillExpired;
 import io.timecoin.node.sync.SyncTimer.BlocksArrived;
 import io.timecoin.node.sync.SyncTimer.InitialQueryExpired;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

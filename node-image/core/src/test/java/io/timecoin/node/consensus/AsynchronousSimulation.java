@@ -3,7 +3,6 @@ package io.timecoin.node.consensus;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

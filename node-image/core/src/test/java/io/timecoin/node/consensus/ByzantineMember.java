@@ -9,7 +9,6 @@ import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Signer;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -11,12 +11,10 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.Signer;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** A faulty member cannot make a node use unbounded memory or double-sign. */
 class ConsensusBoundsTest {

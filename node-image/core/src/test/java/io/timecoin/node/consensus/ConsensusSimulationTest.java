@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.consensus.TimedSimulation.Conditions;
 import io.timecoin.node.simulation.Seeds;
-
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.time.Duration;
 
 /**
  * Simulates networks of the real {@link HeightConsensus}. A failure names its seed; {@code -Dsimulation.seed=…} runs

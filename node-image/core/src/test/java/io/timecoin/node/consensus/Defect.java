@@ -2,7 +2,6 @@ package io.timecoin.node.consensus;
 
 import io.timecoin.node.certificate.commit.Proposal;
 import io.timecoin.node.certificate.commit.Verified;
-
 import java.util.OptionalInt;
 
 /** The defects that can be planted in every honest member, to show that the simulation finds them. */

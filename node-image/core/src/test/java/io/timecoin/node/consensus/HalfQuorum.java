@@ -7,7 +7,6 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

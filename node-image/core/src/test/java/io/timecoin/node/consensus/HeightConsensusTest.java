@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.Signer;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** Tests missing blocks, resends, evidence, certificates and restarts within a height. */
 class HeightConsensusTest extends OneHeight {

@@ -9,12 +9,10 @@ import io.timecoin.node.certificate.commit.VoteStep;
 import io.timecoin.node.certificate.commit.VoteTarget;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.consensus.ConsensusTimeout.Kind;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
 
 /** Tests each round rule in isolation. Line numbers refer to Algorithm 1 of arXiv 1807.04938. */
 class HeightRoundsTest extends OneHeight {

@@ -12,7 +12,6 @@ import io.timecoin.node.certificate.commit.Vote;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.simulation.Violation;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -14,7 +14,6 @@ import io.timecoin.node.consensus.ConsensusTimeout.Kind;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.evidence.Evidence;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.consensus.TimedSimulation.Conditions;
 import io.timecoin.node.simulation.Seeds;
 import io.timecoin.node.simulation.Violation;
-
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.time.Duration;
 
 /** The simulations find each planted consensus defect (node-image/FAULTS.md). */
 @Tag("slow")

@@ -16,7 +16,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.simulation.Violation;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

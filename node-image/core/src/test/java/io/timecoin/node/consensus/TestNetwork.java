@@ -17,7 +17,6 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.StubSignatures;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.simulation.Violation;
 import io.timecoin.node.simulation.VirtualClock;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -6,15 +6,13 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import org.junit.jupiter.api.Test;
 
 /** Tests the batching of approvals at one of four masternodes, which is isolated and so reaches no quorum. */
 class ApprovalPaceTest {

@@ -10,12 +10,10 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.SubmissionOutcome;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Finality does not outpace block production. Here one certified payment fills more than two blocks. */
 class BackPressureTest {

@@ -8,7 +8,6 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

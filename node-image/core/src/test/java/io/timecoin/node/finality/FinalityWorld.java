@@ -18,7 +18,6 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.simulated.StubSignatures;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

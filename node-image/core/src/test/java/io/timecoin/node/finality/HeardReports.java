@@ -3,7 +3,6 @@ package io.timecoin.node.finality;
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signer;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

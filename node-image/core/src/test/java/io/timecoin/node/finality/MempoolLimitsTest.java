@@ -21,9 +21,6 @@ import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.TransactionMessage;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.MessageCodec;
-
-import org.junit.jupiter.api.Test;
-
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Tests each mempool limit just below and just above its value, at one of four masternodes. */
 class MempoolLimitsTest {

@@ -30,7 +30,6 @@ import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 import io.timecoin.node.simulated.StubSignatures;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,12 +9,10 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Tests rebroadcasts at one of four masternodes, which has been isolated since its voter set changed. */
 class RebroadcasterTest {

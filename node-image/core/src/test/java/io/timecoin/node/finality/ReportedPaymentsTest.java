@@ -16,12 +16,6 @@ import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.finality.api.ReportedPayment;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +25,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which payments masternode 0 locks when masternode 3, honest or not, reports them. */
 class ReportedPaymentsTest {

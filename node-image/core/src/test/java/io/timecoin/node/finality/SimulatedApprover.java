@@ -19,7 +19,6 @@ import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.simulated.MemoryFinalityStore;
-
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,6 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.crypto.Signer;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

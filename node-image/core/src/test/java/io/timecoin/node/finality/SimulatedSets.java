@@ -12,7 +12,6 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,11 +6,9 @@ import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.SubmissionOutcome;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class SubmissionTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);

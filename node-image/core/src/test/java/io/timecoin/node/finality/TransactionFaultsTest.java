@@ -11,11 +11,9 @@ import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.finality.api.FinalityEvent;
 import io.timecoin.node.finality.api.FinalityTimer;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Tests the transaction faults that protocol.md, Reference nodes lists, at one of four masternodes. */
 class TransactionFaultsTest {

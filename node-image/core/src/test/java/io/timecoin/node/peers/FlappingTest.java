@@ -13,17 +13,15 @@ import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.status.FlappingPeer;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
 import io.timecoin.node.wire.ConnectionMessage.Ping;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests connections that complete their handshake and carry messages, but close early. */
 class FlappingTest {

@@ -12,14 +12,12 @@ import io.timecoin.node.peers.api.PeerSettings.Slots;
 import io.timecoin.node.peers.api.PeerSettingsBuilder;
 import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.LineFault;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InboundPolicyTest {
     private static final String BAD_HOST = "10.6.6.6";

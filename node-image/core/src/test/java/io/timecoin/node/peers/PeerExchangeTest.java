@@ -13,17 +13,15 @@ import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.peers.handshake.Actors;
 import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.PeersResponse;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerExchangeTest {
     private static final Instant NOW = Instant.parse("2026-11-01T00:00:00Z");

@@ -9,15 +9,13 @@ import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.peers.api.PeerSettingsBuilder;
 import io.timecoin.node.peers.api.PeersSnapshot;
 import io.timecoin.node.peers.api.PeersSnapshot.PeerCounters;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Despite network faults, n masternodes converge to one stable connection for each pair. */
 class PeerMeshSimulationTest {

@@ -10,7 +10,6 @@ import io.timecoin.node.peers.api.PeerEffect;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.simulation.VirtualClock;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

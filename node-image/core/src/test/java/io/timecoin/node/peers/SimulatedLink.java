@@ -7,7 +7,6 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.Direction;
 import io.timecoin.node.simulation.OrderedLink;
 import io.timecoin.node.wire.Message;
-
 import java.time.Duration;
 import java.util.List;
 

@@ -16,7 +16,6 @@ import io.timecoin.node.peers.api.PeerTimer;
 import io.timecoin.node.peers.api.PeersSnapshot;
 import io.timecoin.node.simulation.Timers;
 import io.timecoin.node.wire.Message;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

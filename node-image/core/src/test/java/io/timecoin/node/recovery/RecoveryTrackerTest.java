@@ -35,15 +35,13 @@ import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.simulated.StubSignatures;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records and their signing, on a chain of four voters that halted at its genesis. */
 class RecoveryTrackerTest {

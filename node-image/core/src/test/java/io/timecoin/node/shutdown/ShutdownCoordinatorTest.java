@@ -12,12 +12,6 @@ import io.timecoin.node.wire.StopMessage.AskToStop;
 import io.timecoin.node.wire.StopMessage.Goodbye;
 import io.timecoin.node.wire.StopMessage.StopAnswer;
 import io.timecoin.node.wire.StopMessage.StopWithdrawn;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +19,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests one masternode that requests a shutdown or answers such requests (consensus.md, Stopping). */
 class ShutdownCoordinatorTest {

@@ -3,7 +3,6 @@ package io.timecoin.node.shutdown;
 import io.timecoin.node.wire.StopMessage;
 import io.timecoin.node.wire.StopMessage.Goodbye;
 import io.timecoin.node.wire.StopMessage.StopAnswer;
-
 import java.time.Duration;
 import java.util.Optional;
 

@@ -11,7 +11,6 @@ import io.timecoin.node.simulation.OrderedLink;
 import io.timecoin.node.simulation.Timers;
 import io.timecoin.node.simulation.VirtualClock;
 import io.timecoin.node.wire.StopMessage;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,6 @@ package io.timecoin.node.shutdown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.simulation.Seeds;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -19,9 +19,6 @@ import io.timecoin.node.sync.SyncEffect.RequestStatus;
 import io.timecoin.node.sync.SyncTimer.BlocksArrived;
 import io.timecoin.node.sync.SyncTimer.InitialQueryExpired;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 
 class BlockSyncTest {
     private static final ConnectionId FIRST = new ConnectionId(1);

@@ -13,12 +13,10 @@ import io.timecoin.node.wire.BlockMessage.GetBlocks;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
-
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.util.List;
 
 /** Tests valid and malformed CBOR messages. */
 class CborMessagesTest {

@@ -3,7 +3,6 @@ package io.timecoin.node.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.Vectors;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
@@ -15,13 +14,11 @@ import io.timecoin.node.wire.BlockMessage.BlockAnnouncement;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
 import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares binary encodings and hashes with those of the reference node. */
 class ChainVectorsTest {

@@ -5,19 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.timecoin.node.Vectors;
 import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
-
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
-
 import org.junit.jupiter.api.Test;
-
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.List;
 
 /** Tests malformed and oversized lines. */
 class HostileLinesTest {

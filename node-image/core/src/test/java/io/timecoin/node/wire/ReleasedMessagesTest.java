@@ -6,9 +6,6 @@ import io.timecoin.node.Vectors;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /**
  * Every message keeps its released encoding. In CBOR a record gains field names when it gets an extension field;

@@ -3,7 +3,6 @@ package io.timecoin.node.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.Vectors;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.OutPoint;
@@ -13,13 +12,11 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.wire.codec.MessageCodec;
 import io.timecoin.node.wire.codec.Parsed;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares outputs, their states and the UTXO set hash with those of the reference node. */
 class UtxoVectorsTest {

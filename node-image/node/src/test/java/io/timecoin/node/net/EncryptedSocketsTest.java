@@ -24,10 +24,6 @@ import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.MessageCodec;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -42,6 +38,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Connections of nodes that encrypt, of some that do not, and of who stands between them. */
 class EncryptedSocketsTest {

@@ -15,10 +15,6 @@ import io.timecoin.node.peers.api.PeerSettingsBuilder;
 import io.timecoin.node.peers.api.PeersSnapshot;
 import io.timecoin.node.peers.api.PeersSnapshot.PeerCounters;
 import io.timecoin.node.wire.Capability;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** The peer table on real sockets with real signatures. */
 class PeersOverSocketsTest {

@@ -33,7 +33,6 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.step.Step;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

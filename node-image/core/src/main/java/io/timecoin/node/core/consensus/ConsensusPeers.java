@@ -15,7 +15,6 @@ import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.ExtensionMessage.GetBlockProposal;
 import io.timecoin.node.wire.Message;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

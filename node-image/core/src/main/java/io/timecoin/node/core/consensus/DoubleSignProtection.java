@@ -11,7 +11,6 @@ import io.timecoin.node.core.state.StoredChain;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.step.Step;
-
 import java.util.Optional;
 import java.util.OptionalLong;
 

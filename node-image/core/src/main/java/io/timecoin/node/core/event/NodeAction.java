@@ -8,7 +8,6 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.recovery.RecoveryAnswer;
 import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.Message;
-
 import java.util.List;
 import java.util.Optional;
 

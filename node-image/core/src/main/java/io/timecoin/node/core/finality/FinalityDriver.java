@@ -42,7 +42,6 @@ import io.timecoin.node.wire.FinalityMessage.GetLockReports;
 import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

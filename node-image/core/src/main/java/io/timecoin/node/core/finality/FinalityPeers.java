@@ -15,7 +15,6 @@ import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.FinalityMessage;
 import io.timecoin.node.wire.FinalityMessage.GetFinality;
 import io.timecoin.node.wire.TransactionMessage.TransactionBroadcast;
-
 import java.util.List;
 import java.util.Optional;
 

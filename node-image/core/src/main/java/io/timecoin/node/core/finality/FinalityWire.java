@@ -15,7 +15,6 @@ import io.timecoin.node.wire.FinalityMessage.FinalityProof;
 import io.timecoin.node.wire.FinalityMessage.LockReports;
 import io.timecoin.node.wire.FinalityMessage.PathStep;
 import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

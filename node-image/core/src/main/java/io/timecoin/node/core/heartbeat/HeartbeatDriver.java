@@ -22,7 +22,6 @@ import io.timecoin.node.wire.MasternodeMessage;
 import io.timecoin.node.wire.MasternodeMessage.HeartbeatAttestation;
 import io.timecoin.node.wire.MasternodeMessage.HeartbeatBroadcast;
 import io.timecoin.node.wire.MasternodeMessage.SlotCount;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

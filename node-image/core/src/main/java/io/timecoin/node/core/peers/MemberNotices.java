@@ -15,7 +15,6 @@ import io.timecoin.node.peers.api.PeerInfo;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.MemberNotice;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

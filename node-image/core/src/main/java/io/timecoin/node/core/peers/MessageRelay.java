@@ -15,7 +15,6 @@ import io.timecoin.node.wire.MasternodeMessage;
 import io.timecoin.node.wire.MemberNotice;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.PassOn;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -12,7 +12,6 @@ import io.timecoin.node.peers.PeerTable;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.status.NodeStatus.Readiness;
 import io.timecoin.node.wire.ConsensusMessage.BlockCommit;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

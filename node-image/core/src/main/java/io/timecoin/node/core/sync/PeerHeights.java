@@ -11,7 +11,6 @@ import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.step.Step;
 import io.timecoin.node.wire.Capability;
 import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -34,7 +34,6 @@ import io.timecoin.node.wire.ConsensusMessage;
 import io.timecoin.node.wire.ExtensionMessage.CertifiedBlockData;
 import io.timecoin.node.wire.ExtensionMessage.GetCertifiedBlocks;
 import io.timecoin.node.wire.ExtensionMessage.GetChainStatus;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

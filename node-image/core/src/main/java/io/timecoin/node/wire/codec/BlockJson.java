@@ -27,7 +27,6 @@ import io.timecoin.node.wire.BlockMessage.GetBlocks;
 import io.timecoin.node.wire.BlockMessage.GetGenesisHash;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
-
 import java.util.List;
 
 /** Defines the JSON encoding of {@link BlockMessage}. */

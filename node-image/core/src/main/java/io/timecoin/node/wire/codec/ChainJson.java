@@ -29,7 +29,6 @@ import io.timecoin.node.chain.UtxoState.Unspent;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.WireLimits;
-
 import java.util.List;
 
 /** Defines the JSON encoding of blocks, transactions and outputs (protocol.md, Types). */

@@ -28,7 +28,6 @@ import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.NodeHello;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
-
 import java.util.List;
 
 /** Defines the JSON encoding of {@link ConnectionMessage}. */

@@ -30,7 +30,6 @@ import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.VotePhase;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -24,7 +24,6 @@ import io.timecoin.node.wire.GenesisMessage.GetGenesis;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
-
 import java.util.List;
 
 /** Defines the JSON encoding of {@link ExtensionMessage} and {@link GenesisMessage}. */

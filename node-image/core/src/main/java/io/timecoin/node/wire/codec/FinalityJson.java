@@ -27,7 +27,6 @@ import io.timecoin.node.wire.FinalityMessage.TransactionApprovals;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
-
 import java.util.List;
 
 /** Defines the JSON encoding of {@link FinalityMessage}. */

@@ -1,13 +1,11 @@
 package io.timecoin.node.wire.codec;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Defines the encoding of one field, of type {@code T}, in a record of type {@code R}.

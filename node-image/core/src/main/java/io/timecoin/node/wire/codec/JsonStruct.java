@@ -3,14 +3,11 @@ package io.timecoin.node.wire.codec;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-
 import io.timecoin.node.wire.WireLimits;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a record as an object with named fields or as a tuple. CBOR omits the names unless the record has extension

@@ -3,10 +3,8 @@ package io.timecoin.node.wire.codec;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.WireLimits;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

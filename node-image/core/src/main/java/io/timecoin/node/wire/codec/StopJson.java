@@ -18,7 +18,6 @@ import io.timecoin.node.wire.StopMessage.StopAnswer;
 import io.timecoin.node.wire.StopMessage.StopWithdrawn;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
-
 import java.util.List;
 
 /** Defines the JSON encoding of {@link StopMessage}. */

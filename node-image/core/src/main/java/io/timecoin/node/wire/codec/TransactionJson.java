@@ -23,7 +23,6 @@ import io.timecoin.node.wire.TransactionMessage.TransactionVote;
 import io.timecoin.node.wire.TransactionMessage.TransactionVoteRequest;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
-
 import java.util.List;
 
 /** Defines the JSON encoding of {@link TransactionMessage}. */

@@ -29,7 +29,6 @@ import io.timecoin.node.wire.UtxoMessage.UTXOStateUpdate;
 import io.timecoin.node.wire.UtxoMessage.Unsubscribe;
 import io.timecoin.node.wire.WireLimits;
 import io.timecoin.node.wire.codec.JsonVariants.Variant;
-
 import java.util.List;
 
 /** Defines the JSON encoding of {@link UtxoMessage}. */

@@ -15,14 +15,12 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.step.Step;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
 
 class ResendBackoffTest {
     private static final ConnectionId PEER = new ConnectionId(1);

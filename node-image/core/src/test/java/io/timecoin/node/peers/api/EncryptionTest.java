@@ -12,13 +12,11 @@ import io.timecoin.node.wire.ConnectionMessage.GetPeers;
 import io.timecoin.node.wire.ConnectionMessage.Handshake;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.NodeHello;
-
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import java.util.Optional;
 
 class EncryptionTest {
     private static final Bytes BINDING = Bytes.utf8("what both ends of one encryption have");

@@ -3,7 +3,6 @@ package io.timecoin.node.peers.api;
 import io.timecoin.node.peers.api.PeerSettings.Backoff;
 import io.timecoin.node.peers.api.PeerSettings.Pings;
 import io.timecoin.node.peers.api.PeerSettings.Slots;
-
 import java.time.Duration;
 
 /** Builds peer settings that differ from the defaults. */

@@ -15,7 +15,6 @@ import io.timecoin.node.simulated.StubSignatures;
 import io.timecoin.node.wire.ConnectionMessage.Ack;
 import io.timecoin.node.wire.ConnectionMessage.Handshake;
 import io.timecoin.node.wire.NodeHello;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

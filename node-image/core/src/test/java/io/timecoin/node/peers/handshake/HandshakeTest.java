@@ -20,14 +20,12 @@ import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.MasternodeMessage.GetMasternodes;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.NodeHello;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HandshakeTest {
     private final Actors actors = new Actors();

@@ -15,7 +15,6 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
