@@ -12,7 +12,6 @@ import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +21,6 @@ import java.util.stream.Stream;
 
 /** Builds a node's environment: the operator's variables, which identify the node, and those of its pool. */
 public final class NodeEnvironment {
-    /** Condition reason if the spec sets a variable that the operator reserves. */
-    public static final String IGNORED = "VariableIgnored";
 
     private static final String POD = "POD_NAME";
     private static final String NAME = Setting.NAME.variable();
