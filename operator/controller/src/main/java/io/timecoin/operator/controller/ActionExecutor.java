@@ -1,15 +1,11 @@
 package io.timecoin.operator.controller;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
-import io.timecoin.operator.controller.resources.KeySecret;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.reconcile.Action;
 import java.util.Optional;
 
@@ -27,7 +23,7 @@ record ActionExecutor(
             case Action.Assign(String masternode, String revision, boolean atOnce) ->
                     sets.assign(masternode, revision, atOnce, operator.clock().instant());
             case Action.DeleteStuck(String masternode, String instance) ->
-                    applier.deletePod(names().pod(masternode), instance);
+                    applier.podDeletion().delete(cluster.names().pod(masternode), instance);
             case Action.Terminate(String masternode) -> sets.terminate(masternode);
             case Action.FinalizeUpgrade(String masternode) -> finalizeUpgrade(masternode);
             case Action.Register(String masternode) ->
@@ -50,19 +46,13 @@ record ActionExecutor(
         };
     }
 
-    private Names names() {
-        return new Names(network.getMetadata().getName());
-    }
-
     private Optional<NodeAccess> firstReady() {
         return operator.observer().firstReady(network, cluster);
     }
 
     private void finalizeUpgrade(String masternode) {
-        Optional<String> token =
-                cluster.find(Secret.class, names().keySecret(masternode))
-                        .flatMap(KeySecret::rpcToken);
-        cluster.find(Pod.class, names().pod(masternode))
+        Optional<String> token = cluster.rpcToken(masternode);
+        cluster.pod(masternode)
                 .flatMap(pod -> operator.observer().rpc(network, pod))
                 .ifPresent(rpc -> operator.nodes().finalizeUpgrade(rpc, token));
     }

@@ -16,11 +16,9 @@ import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.controller.storage.StorageClasses;
 import io.timecoin.operator.controller.storage.VolumeExpansion;
 import io.timecoin.operator.controller.storage.VolumeLoss;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,23 +47,23 @@ record AuxiliaryResources(
     /** Reconciles these resources with the spec and returns their conditions. */
     List<ConditionResult> reconcile(
             NetworkMembers identity, Revisions revisions, StorageClasses classes) {
-        List<ConditionResult> findings = new ArrayList<>();
+        List<ConditionResult> results = new ArrayList<>();
         VolumeLoss volumes = new VolumeLoss(network, cluster, applier);
         volumes.markVolumes();
         ConditionResult growth = new VolumeExpansion(network, cluster, applier, classes).expand();
-        findings.add(volumes.find().or(this::reclaimRefusal).orElse(growth));
-        NodeEnvironment.ignored(network).ifPresent(findings::add);
+        results.add(volumes.find().or(this::reclaimRefusal).orElse(growth));
+        NodeEnvironment.ignored(network).ifPresent(results::add);
         Optional<RevisionContent> stable =
                 Optional.ofNullable(stored.stable())
                         .map(StableRevision::revision)
                         .flatMap(revisions::find);
-        report(backups().reconcile(stable)).ifPresent(findings::add);
+        report(backups().reconcile(stable)).ifPresent(results::add);
         new ManagedConsole(network, cluster, applier, operator.ownImage())
                 .reconcile(identity.masternodes())
-                .ifPresent(findings::add);
-        new FundingKey(network, cluster, applier).checkForLoss(identity).ifPresent(findings::add);
-        placement().ifPresent(findings::add);
-        return findings;
+                .ifPresent(results::add);
+        new FundingKey(network, cluster, applier).checkForLoss(identity).ifPresent(results::add);
+        placement().ifPresent(results::add);
+        return results;
     }
 
     /** Returns the conditions that can be evaluated without writing anything. */
@@ -94,10 +92,9 @@ record AuxiliaryResources(
     }
 
     private Optional<ConditionResult> placement() {
-        Names names = new Names(network.getMetadata().getName());
         return Optional.ofNullable(stored.chain())
                 .flatMap(chain ->
-                        Placement.of(names, cluster, operator.observer().hosts(), chain)
+                        Placement.of(cluster, operator.observer().hosts(), chain)
                                 .evaluate(new Quorum(Math.max(1, chain.members()))));
     }
 }

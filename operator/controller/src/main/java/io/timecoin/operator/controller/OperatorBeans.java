@@ -107,7 +107,7 @@ final class OperatorBeans {
     /** The operator with its one controller, not started yet. */
     @Produces
     @Singleton
-    Operator sdk(KubernetesClient client, OperatorContext context) {
+    Operator sdk(KubernetesClient client, OperatorContext context, MeterRegistry registry) {
         Set<String> namespaces =
                 ConfigProvider.getConfig()
                         .getOptionalValues(NAMESPACES, String.class)
@@ -117,7 +117,7 @@ final class OperatorBeans {
                 new Operator(settings ->
                         settings.withKubernetesClient(client)
                                 .withCloseClientOnStop(false)
-                                .withMetrics(new ReconcileMetrics(context.metrics()))
+                                .withMetrics(new ReconcileMetrics(registry, context.metrics()))
                                 .withLeaderElectionConfiguration(leaderElection(client)));
         operator.register(
                 new TimeNetworkReconciler(context),

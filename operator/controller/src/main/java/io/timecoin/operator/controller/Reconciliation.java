@@ -38,8 +38,6 @@ import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
-
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,8 +105,7 @@ final class Reconciliation {
         this.status = new StatusWriter(network, context);
         this.events = new EventRecorder(client, network);
         Caches caches = operator.caches();
-        KeySecrets keys =
-                new KeySecrets(network, cluster, applier, new SecureRandom(), caches.keys());
+        KeySecrets keys = new KeySecrets(network, cluster, applier, caches.keys());
         this.identities = new Identities(network, cluster, applier, keys, caches.geneses());
         this.revisions = new Revisions(network, cluster, applier, caches);
         this.classes = new StorageClasses(client);

@@ -3,7 +3,6 @@ package io.timecoin.operator.controller;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutRecord;
@@ -20,7 +19,6 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.status.ConditionReason;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,7 +53,7 @@ final class Revisions {
         this.contents = caches.revisions();
         this.lastSeen = caches.lastRevisions();
         this.settings = new SettingsConfigMaps(network, cluster, applier, caches.lastSettings());
-        this.names = new Names(network.getMetadata().getName());
+        this.names = cluster.names();
         this.desired = Revision.of(network.getSpec()).id();
     }
 
@@ -113,27 +112,23 @@ final class Revisions {
 
     /** Returns a stored revision, or raises an incident if it is missing. */
     RevisionContent require(String id) throws IncidentException {
-        Optional<RevisionContent> stored = find(id);
-        if (stored.isEmpty()) {
-            throw new IncidentException(
-                    ConditionReason.REVISION_MISSING,
-                    "ControllerRevision %s is needed but missing: change the spec to create a new one"
-                            .formatted(names.revision(id)));
-        }
-        return stored.get();
+        return find(id).orElseThrow(() ->
+                new IncidentException(
+                        ConditionReason.REVISION_MISSING,
+                        "ControllerRevision %s is needed but missing: change the spec to create a new one"
+                                .formatted(names.revision(id))));
     }
 
     /** Returns the stored revisions whose Pods in this pool are equivalent to those of {@code id}, itself included. */
     Set<String> equivalentTo(String id, String pool) {
         Optional<RevisionContent> content = find(id);
+        if (content.isEmpty()) {
+            return Set.of();
+        }
+        Predicate<RevisionContent> isEquivalent =
+                other -> content.get().isEquivalent(other, pool, names.network());
         return storedIds()
-                .filter(other ->
-                        content.flatMap(known ->
-                                        find(other)
-                                                .filter(one ->
-                                                        known.isEquivalent(
-                                                                one, pool, names.network())))
-                                .isPresent())
+                .filter(other -> find(other).filter(isEquivalent).isPresent())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -148,23 +143,13 @@ final class Revisions {
 
     /** Returns a stored revision, even one so new that the informer has not seen it. */
     Optional<RevisionContent> find(String id) {
-        return found.computeIfAbsent(id, this::read);
-    }
-
-    private Optional<RevisionContent> read(String id) {
-        return stored(id).flatMap(this::content);
+        return found.computeIfAbsent(id, _ -> stored(id).flatMap(this::content));
     }
 
     private Optional<ControllerRevision> stored(String id) {
-        ControllerRevision named =
-                new ControllerRevisionBuilder()
-                        .withNewMetadata()
-                        .withName(names.revision(id))
-                        .withNamespace(network.getMetadata().getNamespace())
-                        .endMetadata()
-                        .build();
-        return cluster.find(ControllerRevision.class, names.revision(id))
-                .or(() -> applier.read(named));
+        String name = names.revision(id);
+        return cluster.find(ControllerRevision.class, name)
+                .or(() -> applier.read(ControllerRevision.class, name));
     }
 
     private Optional<RevisionContent> content(ControllerRevision stored) {
@@ -209,7 +194,7 @@ final class Revisions {
     }
 
     private Optional<RevisionContent> currentOf(MasternodeIdentity masternode) {
-        return cluster.find(StatefulSet.class, names.statefulSet(masternode.name()))
+        return cluster.statefulSet(masternode.name())
                 .flatMap(set -> Labels.find(set, Labels.REVISION))
                 .flatMap(this::find);
     }

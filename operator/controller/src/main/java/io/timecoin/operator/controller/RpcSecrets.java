@@ -7,6 +7,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TlsSpec;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
+import io.timecoin.operator.controller.identity.KeySecrets;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.Metadata;
 import io.timecoin.operator.controller.resources.Ownership;
@@ -14,21 +15,17 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.operator.rollout.status.ConditionReason;
-
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
 /** Manages the RPC Secrets that all nodes of a network share. */
 record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
     private static final String TOKEN_ENTRY = "token";
-    private static final int TOKEN_BYTES = 32;
     private static final List<String> TLS_ENTRIES = List.of("tls.crt", "tls.key");
 
     /** Creates the Secret of client tokens if it is missing. Its entries then belong to the user, who rotates them. */
     void ensureClientTokens() throws IncidentException {
-        Names names = new Names(network.getMetadata().getName());
+        Names names = cluster.names();
         ObjectMeta metadata =
                 Metadata.owned(network, names.rpcClientSecret(), Labels.ofNetwork(names.network()));
         // Saved and restored with the keys, so it must outlive the network whenever they do.
@@ -39,12 +36,10 @@ record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
     }
 
     private static Secret withNewToken(ObjectMeta metadata) {
-        byte[] token = new byte[TOKEN_BYTES];
-        new SecureRandom().nextBytes(token);
         return new SecretBuilder()
                 .withMetadata(metadata)
                 .withType("Opaque")
-                .addToData(TOKEN_ENTRY, SecretEntries.encode(HexFormat.of().formatHex(token)))
+                .addToData(TOKEN_ENTRY, SecretEntries.encode(KeySecrets.newRpcToken()))
                 .build();
     }
 
@@ -54,14 +49,7 @@ record RpcSecrets(TimeNetwork network, ClusterView cluster, Applier applier) {
         if (tls == null) {
             return;
         }
-        Optional<Secret> secret =
-                applier.read(
-                        new SecretBuilder()
-                                .withNewMetadata()
-                                .withName(tls.secretName())
-                                .withNamespace(network.getMetadata().getNamespace())
-                                .endMetadata()
-                                .build());
+        Optional<Secret> secret = applier.read(Secret.class, tls.secretName());
         for (String entry : TLS_ENTRIES) {
             if (secret.flatMap(found -> SecretEntries.find(found, entry))
                     .filter(text -> !text.isBlank())

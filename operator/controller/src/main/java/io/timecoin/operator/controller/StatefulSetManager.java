@@ -1,6 +1,5 @@
 package io.timecoin.operator.controller;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -17,11 +16,9 @@ import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.controller.storage.VolumeClaims;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import io.timecoin.operator.rollout.status.ConditionReason;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,14 +30,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Manages the StatefulSets of a network's masternodes. */
-final class StatefulSetManager {
-    private final TimeNetwork network;
-    private final NetworkMembers identity;
-    private final ClusterView cluster;
-    private final Applier applier;
-    private final Revisions revisions;
-    private final VolumeClaims claims;
-    private final Names names;
+record StatefulSetManager(
+        TimeNetwork network,
+        NetworkMembers identity,
+        ClusterView cluster,
+        Applier applier,
+        Revisions revisions,
+        VolumeClaims claims) {
 
     /** The inputs that fully determine a StatefulSet. */
     private record Inputs(
@@ -49,23 +45,7 @@ final class StatefulSetManager {
             RevisionContent revision,
             VolumeClaim claim,
             String genesis,
-            boolean isAsleep) {}
-
-    StatefulSetManager(
-            TimeNetwork network,
-            NetworkMembers identity,
-            ClusterView cluster,
-            Applier applier,
-            Revisions revisions,
-            VolumeClaims claims) {
-        this.network = network;
-        this.identity = identity;
-        this.cluster = cluster;
-        this.applier = applier;
-        this.revisions = revisions;
-        this.claims = claims;
-        this.names = new Names(network.getMetadata().getName());
-    }
+            boolean isHibernated) {}
 
     /** Stores the desired revision, unless a dry run shows that the API server would reject its StatefulSets. */
     void storeDesiredRevision() throws IncidentException {
@@ -73,7 +53,7 @@ final class StatefulSetManager {
         if (desired.isPresent()) {
             new RpcSecrets(network, cluster, applier).requireCertificate();
             for (MasternodeIdentity first : firstOfEachPool()) {
-                applier.dryRun(statefulSet(inputs(first, desired.get(), live(first), false)));
+                applier.dryRun(statefulSet(inputs(first, desired.get(), false)));
             }
             revisions.store(desired.get());
         }
@@ -85,7 +65,7 @@ final class StatefulSetManager {
         List<StatefulSet> sets = new ArrayList<>();
         for (MasternodeIdentity masternode : identity.masternodes()) {
             requirePool(desired, masternode);
-            sets.add(statefulSet(inputs(masternode, desired, live(masternode), false)));
+            sets.add(statefulSet(inputs(masternode, desired, false)));
         }
         return sets;
     }
@@ -108,8 +88,8 @@ final class StatefulSetManager {
         for (MasternodeIdentity known : identity.masternodes()) {
             if (known.name().equals(masternode)) {
                 requirePool(content, known);
-                apply(known, content, live(known), false);
-                pod(known)
+                apply(known, content, false);
+                cluster.pod(masternode)
                         .filter(pod -> !hasRevision(pod, content) || needsRestart(known, pod, now))
                         .ifPresent(atOnce ? this::terminate : this::replace);
             }
@@ -131,12 +111,12 @@ final class StatefulSetManager {
      * this must run before {@link #repair} scales the StatefulSet down.
      */
     void terminate(String masternode) {
-        cluster.find(Pod.class, names.pod(masternode)).ifPresent(this::terminate);
+        cluster.pod(masternode).ifPresent(this::terminate);
     }
 
     /** Deletes a masternode's StatefulSet. Its volume follows the pool's reclaim policy; its key is kept. */
     void remove(String masternode) {
-        cluster.find(StatefulSet.class, names.statefulSet(masternode)).ifPresent(applier::delete);
+        cluster.statefulSet(masternode).ifPresent(applier::delete);
     }
 
     /**
@@ -151,10 +131,10 @@ final class StatefulSetManager {
             Optional<RevisionContent> stamped =
                     live.flatMap(set -> Labels.find(set, Labels.REVISION)).flatMap(revisions::find);
             if (stamped.isPresent() && isScaledDown(decided, masternode.name())) {
-                apply(masternode, stamped.get(), live, true);
+                apply(masternode, stamped.get(), true);
             } else if (stamped.isPresent()) {
-                apply(masternode, stamped.get(), live, false);
-                pod(masternode)
+                apply(masternode, stamped.get(), false);
+                cluster.pod(masternode.name())
                         .filter(pod -> !hasRevision(pod, stamped.get()))
                         .filter(_ -> isStillAssigned(live.orElseThrow(), stamped.get()))
                         .ifPresent(this::replace);
@@ -183,20 +163,13 @@ final class StatefulSetManager {
         return alike;
     }
 
-    private Optional<Pod> pod(MasternodeIdentity masternode) {
-        return cluster.find(Pod.class, names.pod(masternode.name()));
-    }
-
     private static boolean hasRevision(Pod pod, RevisionContent revision) {
         return Labels.find(pod, Labels.REVISION).filter(revision.id()::equals).isPresent();
     }
 
     private boolean needsRestart(MasternodeIdentity masternode, Pod pod, Instant now) {
         return RestartRequest.isPending(
-                pod,
-                live(masternode),
-                cluster.find(PersistentVolumeClaim.class, names.claim(masternode.name())),
-                now);
+                pod, live(masternode), cluster.claim(masternode.name()), now);
     }
 
     /** Reads from the API server, because the Pod may be newer than the cached StatefulSet. */
@@ -210,44 +183,38 @@ final class StatefulSetManager {
     /** Deletes the Pod; the StatefulSet recreates it once it has terminated. */
     private void replace(Pod pod) {
         if (pod.getMetadata().getDeletionTimestamp() == null) {
-            applier.deletePod(pod.getMetadata().getName(), pod.getMetadata().getUid());
+            applier.podDeletion().delete(pod.getMetadata().getName(), pod.getMetadata().getUid());
         }
     }
 
     private void terminate(Pod pod) {
         if (pod.getMetadata().getDeletionTimestamp() == null) {
-            applier.deletePodWithShortGrace(
-                    pod.getMetadata().getName(), pod.getMetadata().getUid());
+            applier.podDeletion()
+                    .deleteWithShortGrace(pod.getMetadata().getName(), pod.getMetadata().getUid());
         }
     }
 
     private Optional<StatefulSet> live(MasternodeIdentity masternode) {
-        return cluster.find(StatefulSet.class, names.statefulSet(masternode.name()));
+        return cluster.statefulSet(masternode.name());
     }
 
     private void apply(
-            MasternodeIdentity masternode,
-            RevisionContent revision,
-            Optional<StatefulSet> live,
-            boolean isAsleep)
+            MasternodeIdentity masternode, RevisionContent revision, boolean isHibernated)
             throws IncidentException {
-        Inputs inputs = inputs(masternode, revision, live, isAsleep);
-        applier.apply(inputs, () -> statefulSet(inputs), live);
+        Inputs inputs = inputs(masternode, revision, isHibernated);
+        applier.apply(inputs, () -> statefulSet(inputs), live(masternode));
     }
 
     private Inputs inputs(
-            MasternodeIdentity masternode,
-            RevisionContent revision,
-            Optional<StatefulSet> live,
-            boolean isAsleep)
+            MasternodeIdentity masternode, RevisionContent revision, boolean isHibernated)
             throws IncidentException {
         return new Inputs(
                 network.getMetadata().getUid(),
                 masternode,
                 revision,
-                claims.of(masternode, live),
+                claims.of(masternode, live(masternode)),
                 identity.chain(),
-                isAsleep);
+                isHibernated);
     }
 
     private StatefulSet statefulSet(Inputs inputs) {
@@ -257,6 +224,6 @@ final class StatefulSetManager {
                 inputs.revision(),
                 inputs.claim(),
                 inputs.genesis(),
-                inputs.isAsleep());
+                inputs.isHibernated());
     }
 }

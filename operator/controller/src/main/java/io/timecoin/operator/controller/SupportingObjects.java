@@ -26,19 +26,13 @@ import io.timecoin.operator.controller.resources.ServiceMonitors;
 import io.timecoin.operator.controller.resources.Services;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Reconciles the objects that can change without a restart: Services, the peer list, budgets and policies. */
-final class SupportingObjects {
-    private final TimeNetwork network;
-    private final ClusterView cluster;
-    private final Applier applier;
-    private final Hosts hosts;
-    private final Names names;
+record SupportingObjects(TimeNetwork network, ClusterView cluster, Applier applier, Hosts hosts) {
 
     /** The inputs that determine the peer list. Ports are omitted, because they cannot change. */
     private record PeerListInputs(
@@ -48,14 +42,6 @@ final class SupportingObjects {
             List<String> recoveries,
             List<MasternodeIdentity> masternodes,
             List<PeerList.Entry> advertised) {}
-
-    SupportingObjects(TimeNetwork network, ClusterView cluster, Applier applier, Hosts hosts) {
-        this.network = network;
-        this.cluster = cluster;
-        this.applier = applier;
-        this.hosts = hosts;
-        this.names = new Names(network.getMetadata().getName());
-    }
 
     /** Applies the desired objects and deletes those that the spec no longer asks for. */
     void apply(NetworkMembers identity) throws IncidentException {
@@ -78,8 +64,7 @@ final class SupportingObjects {
 
     /** The peer list is rendered as text, so it is only built when its inputs may have changed. */
     private void applyPeers(List<MasternodeIdentity> masternodes) throws IncidentException {
-        List<PeerList.Entry> advertised =
-                new ExternalAddresses(names, cluster, hosts).of(masternodes);
+        List<PeerList.Entry> advertised = new ExternalAddresses(cluster, hosts).of(masternodes);
         applier.apply(
                 new PeerListInputs(
                         network.getMetadata().getUid(),
@@ -89,7 +74,7 @@ final class SupportingObjects {
                         masternodes,
                         advertised),
                 () -> ConfigMaps.withAdvertised(ConfigMaps.peers(network, masternodes), advertised),
-                cluster.find(ConfigMap.class, names.peers()));
+                cluster.find(ConfigMap.class, cluster.names().peers()));
     }
 
     /** Applies or deletes the ServiceMonitor. Does nothing in a cluster without the Prometheus operator. */
@@ -134,7 +119,7 @@ final class SupportingObjects {
                         .filter(one -> !spec.hibernated() && !spec.hibernate().contains(one.name()))
                         .count();
         return awake > 0
-                        || cluster.find(PodDisruptionBudget.class, names.rpcOnlyService())
+                        || cluster.find(PodDisruptionBudget.class, cluster.names().rpcOnlyService())
                                 .isPresent()
                 ? Optional.of(DisruptionBudget.ofRpcNodes(network, (int) awake))
                 : Optional.empty();
@@ -149,14 +134,15 @@ final class SupportingObjects {
         List<String> wanted =
                 external.stream().map(service -> service.getMetadata().getName()).toList();
         cluster.all(Service.class).stream()
-                .filter(live -> Services.isForExternalPeers(live, names))
+                .filter(live -> Services.isForExternalPeers(live, cluster.names()))
                 .filter(live -> !wanted.contains(live.getMetadata().getName()))
                 .forEach(applier::delete);
         if (Services.rpcOnly(network).isEmpty()) {
-            cluster.find(Service.class, names.rpcOnlyService()).ifPresent(applier::delete);
+            cluster.find(Service.class, cluster.names().rpcOnlyService())
+                    .ifPresent(applier::delete);
         }
         if (NetworkPolicies.of(network).isEmpty()) {
-            cluster.find(NetworkPolicy.class, names.network()).ifPresent(applier::delete);
+            cluster.find(NetworkPolicy.class, cluster.names().network()).ifPresent(applier::delete);
         }
     }
 }

@@ -41,7 +41,7 @@ public final class RunningOperator implements AutoCloseable {
                 new Operator(settings -> {
                     settings.withKubernetesClient(client)
                             .withCloseClientOnStop(true)
-                            .withMetrics(new ReconcileMetrics(metrics))
+                            .withMetrics(new ReconcileMetrics(registry, metrics))
                             .withReconciliationTerminationTimeout(Duration.ofSeconds(5));
                     election.ifPresent(settings::withLeaderElectionConfiguration);
                 });
@@ -60,7 +60,7 @@ public final class RunningOperator implements AutoCloseable {
 
     /** Passes that ended with an error. */
     public static long failures(MeterRegistry registry) {
-        return registry.timer(OperatorMetrics.RECONCILE_TIMER, "outcome", "failure").count();
+        return registry.timer(ReconcileMetrics.TIMER, "outcome", "failure").count();
     }
 
     @Override

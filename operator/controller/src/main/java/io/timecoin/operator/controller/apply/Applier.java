@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -21,22 +20,22 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.rollout.status.ConditionReason;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes a network's objects to the API server. It never modifies objects that belong to something else, and skips
  * those that are up to date.
+ *
+ * @param settled live objects known to be up to date, each with the inputs that it was built from
  */
-public final class Applier {
+public record Applier(KubernetesClient client, TimeNetwork network, VersionCache<Object> settled) {
     /** The operator's field manager for server-side apply. */
     public static final String FIELD_MANAGER = "time-operator";
 
@@ -56,21 +55,6 @@ public final class Applier {
     private static final String VERSION = "resourceVersion";
 
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
-
-    private final KubernetesClient client;
-    private final TimeNetwork network;
-    private final VersionCache<Object> settled;
-
-    /**
-     * Creates an applier for one network.
-     *
-     * @param settled live objects known to be up to date, each with the inputs that it was built from
-     */
-    public Applier(KubernetesClient client, TimeNetwork network, VersionCache<Object> settled) {
-        this.client = client;
-        this.network = network;
-        this.settled = settled;
-    }
 
     /**
      * Applies the desired object unless the live one is up to date.
@@ -158,6 +142,11 @@ public final class Applier {
         return REJECTION_CODES.contains(e.getCode());
     }
 
+    /** Returns the API server's explanation, without the client's description of the request. */
+    public static String messageOf(KubernetesClientException e) {
+        return e.getStatus() == null ? String.valueOf(e.getMessage()) : e.getStatus().getMessage();
+    }
+
     /** Converts a rejection, which needs manual action, to an incident. Rethrows other errors for a retry. */
     static IncidentException toIncident(HasMetadata desired, KubernetesClientException e) {
         if (!isRejection(e)
@@ -168,11 +157,7 @@ public final class Applier {
                 ConditionReason.OBJECT_REFUSED,
                 "%s %s is refused by the API server: %s; correct the spec, or the quota, policy or webhook that refuses it"
                         .formatted(
-                                desired.getKind(),
-                                desired.getMetadata().getName(),
-                                e.getStatus() == null
-                                        ? e.getMessage()
-                                        : e.getStatus().getMessage()));
+                                desired.getKind(), desired.getMetadata().getName(), messageOf(e)));
     }
 
     /**
@@ -222,23 +207,22 @@ public final class Applier {
         return client.supports("security.openshift.io/v1", "SecurityContextConstraints");
     }
 
-    /** Reads the object of this kind and name from the API server, bypassing the cache. */
+    /** Reads the live counterpart of an object from the API server, bypassing the cache. */
     public <T extends HasMetadata> Optional<T> read(T object) {
-        // A name from the spec can be any text, and the client does not escape it in URLs.
-        return KubernetesResourceUtil.isValidSubdomainName(object.getMetadata().getName())
-                ? Optional.ofNullable(client.resource(object).get())
-                : Optional.empty();
+        return read(object.getMetadata().getName(), () -> client.resource(object).get());
     }
 
-    /** The claim of this name in the network's namespace, whoever created it. */
-    public Optional<PersistentVolumeClaim> claim(String name) {
-        return read(
-                new PersistentVolumeClaimBuilder()
-                        .withNewMetadata()
-                        .withName(name)
-                        .withNamespace(network.getMetadata().getNamespace())
-                        .endMetadata()
-                        .build());
+    /** Reads an object of the network's namespace from the API server, whoever created it. */
+    public <T extends HasMetadata> Optional<T> read(Class<T> kind, String name) {
+        String namespace = network.getMetadata().getNamespace();
+        return read(name, () -> client.resources(kind).inNamespace(namespace).withName(name).get());
+    }
+
+    /** A name from the spec can be any text, and the client does not escape it in URLs. */
+    private static <T> Optional<T> read(String name, Supplier<T> request) {
+        return KubernetesResourceUtil.isValidSubdomainName(name)
+                ? Optional.ofNullable(request.get())
+                : Optional.empty();
     }
 
     public List<Pod> podsOf(Job job) {
@@ -294,19 +278,7 @@ public final class Applier {
         }
     }
 
-    /** Deletes a Pod with its full grace period, if it still has this UID. */
-    public void deletePod(String name, String uid) {
-        LOG.info("deleting Pod {} to replace it", name);
-        deletion().delete(name, uid);
-    }
-
-    /** Deletes a Pod with a short grace period, if it still has this UID. */
-    public void deletePodWithShortGrace(String name, String uid) {
-        LOG.info("deleting Pod {} with a short grace period", name);
-        deletion().deleteWithShortGrace(name, uid);
-    }
-
-    private PodDeletion deletion() {
+    public PodDeletion podDeletion() {
         return new PodDeletion(client, network.getMetadata().getNamespace());
     }
 

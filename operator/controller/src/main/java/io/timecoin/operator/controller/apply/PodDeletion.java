@@ -9,19 +9,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deletes Pods gracefully, with a UID precondition so that a replacement Pod is never deleted by mistake. */
-record PodDeletion(KubernetesClient client, String namespace) {
+public record PodDeletion(KubernetesClient client, String namespace) {
     private static final Logger LOG = LoggerFactory.getLogger(PodDeletion.class);
 
     /** Grace period for a masternode that must not wait; its essential state is always on disk. */
     private static final long SHORT_GRACE_SECONDS = 10;
 
     /** Deletes the Pod with its full grace period. */
-    void delete(String name, String uid) {
+    public void delete(String name, String uid) {
+        LOG.info("deleting Pod {} to replace it", name);
         delete(name, uid, new DeleteOptions());
     }
 
     /** Deletes the Pod with a short grace period. The kubelet does not shorten that of a Pod already terminating. */
-    void deleteWithShortGrace(String name, String uid) {
+    public void deleteWithShortGrace(String name, String uid) {
+        LOG.info("deleting Pod {} with a short grace period", name);
         delete(
                 name,
                 uid,

@@ -10,14 +10,12 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
-import io.timecoin.operator.controller.resources.KeySecret;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +36,7 @@ public record ManagedConsole(
     /** Creates, repairs or deletes the console; returns its condition if it is enabled. */
     public Optional<ConditionResult> reconcile(List<MasternodeIdentity> masternodes) {
         if (!network.getSpec().console().enabled()) {
-            cluster.find(Service.class, names().console()).ifPresent(applier::delete);
+            cluster.find(Service.class, cluster.names().console()).ifPresent(applier::delete);
             return Optional.empty();
         }
         try {
@@ -59,10 +57,11 @@ public record ManagedConsole(
         Service service =
                 applier.ensure(
                         ConsoleObjects.service(network),
-                        cluster.find(Service.class, names().console()));
+                        cluster.find(Service.class, cluster.names().console()));
         ConsoleObjects objects = new ConsoleObjects(network, service);
         Secret credentials = credentials(objects, masternodes);
-        applier.ensure(objects.requests(), cluster.find(ConfigMap.class, names().console()));
+        applier.ensure(
+                objects.requests(), cluster.find(ConfigMap.class, cluster.names().console()));
         applier.ensure(objects.account(), Optional.empty());
         applier.ensure(objects.role(), Optional.empty());
         applier.ensure(objects.binding(), Optional.empty());
@@ -73,34 +72,29 @@ public record ManagedConsole(
                         ConditionType.CONSOLE_AVAILABLE,
                         ConditionReason.AS_EXPECTED,
                         "Service %s is listening on port %d"
-                                .formatted(names().console(), Names.CONSOLE_PORT))
+                                .formatted(cluster.names().console(), Names.CONSOLE_PORT))
                 : ConditionResult.no(
                         ConditionType.CONSOLE_AVAILABLE,
                         ConditionReason.NOT_READY,
                         "its Pod is not ready: see kubectl describe deployment %s"
-                                .formatted(names().console()));
+                                .formatted(cluster.names().console()));
     }
 
     /** The console key is generated once, so that bookmarked URLs stay valid. */
     private Secret credentials(ConsoleObjects objects, List<MasternodeIdentity> masternodes)
             throws IncidentException {
         Optional<Secret> live =
-                cluster.find(Secret.class, names().console())
-                        .or(() -> applier.read(objects.credentials(Map.of())));
+                cluster.find(Secret.class, cluster.names().console())
+                        .or(() -> applier.read(Secret.class, cluster.names().console()));
         Map<String, String> entries = new TreeMap<>();
         entries.put(
                 Names.CONSOLE_KEY_ENTRY,
                 live.flatMap(secret -> SecretEntries.find(secret, Names.CONSOLE_KEY_ENTRY))
                         .orElseGet(Console::newKey));
         for (MasternodeIdentity masternode : masternodes) {
-            cluster.find(Secret.class, names().keySecret(masternode.name()))
-                    .flatMap(KeySecret::rpcToken)
+            cluster.rpcToken(masternode.name())
                     .ifPresent(token -> entries.put(masternode.name(), token));
         }
         return applier.ensure(objects.credentials(entries), live);
-    }
-
-    private Names names() {
-        return new Names(network.getMetadata().getName());
     }
 }

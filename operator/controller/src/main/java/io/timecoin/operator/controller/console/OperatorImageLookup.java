@@ -1,9 +1,9 @@
 package io.timecoin.operator.controller.console;
 
+import static io.timecoin.operator.controller.observe.OptionalReads.unlessForbidden;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,17 +30,11 @@ public final class OperatorImageLookup implements Supplier<Optional<String>> {
     }
 
     private Optional<String> read(String pod) {
-        try {
-            return Stream.ofNullable(client.pods().withName(pod).get())
-                    .flatMap(own -> own.getSpec().getContainers().stream())
-                    .filter(container -> container.getName().equals(CONTAINER))
-                    .map(Container::getImage)
-                    .findFirst();
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return unlessForbidden(() ->
+                Stream.ofNullable(client.pods().withName(pod).get())
+                        .flatMap(own -> own.getSpec().getContainers().stream())
+                        .filter(container -> container.getName().equals(CONTAINER))
+                        .map(Container::getImage)
+                        .findFirst());
     }
 }

@@ -1,7 +1,6 @@
 package io.timecoin.operator.controller.identity;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.ChainSpec;
@@ -19,7 +18,6 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -120,12 +118,6 @@ public record FundingKey(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     private Optional<Secret> read() {
-        return applier.read(
-                new SecretBuilder()
-                        .withNewMetadata()
-                        .withName(FundingSecret.name(network))
-                        .withNamespace(network.getMetadata().getNamespace())
-                        .endMetadata()
-                        .build());
+        return applier.read(Secret.class, FundingSecret.name(network));
     }
 }

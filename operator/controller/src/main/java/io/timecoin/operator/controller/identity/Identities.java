@@ -25,7 +25,6 @@ import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.status.ConditionReason;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -70,7 +69,7 @@ public final class Identities {
         this.keys = keys;
         this.geneses = geneses;
         this.funding = new FundingKey(network, cluster, applier);
-        this.names = new Names(network.getMetadata().getName());
+        this.names = cluster.names();
         this.wanted =
                 Masternodes.of(network.getSpec()).stream()
                         .map(Masternodes.Desired::name)
@@ -79,9 +78,9 @@ public final class Identities {
 
     /** Returns the network's genesis and masternodes, creating them for a new network. */
     public NetworkMembers ensure() throws IncidentException {
-        ConfigMap named = ConfigMaps.genesis(network, "");
-        Optional<ConfigMap> known = cluster.find(ConfigMap.class, named.getMetadata().getName());
-        Optional<ConfigMap> live = known.isPresent() ? known : applier.read(named);
+        Optional<ConfigMap> live =
+                cluster.find(ConfigMap.class, names.genesis())
+                        .or(() -> applier.read(ConfigMap.class, names.genesis()));
         if (live.isPresent()) {
             applier.adopt(
                     live.get(), Labels.ofNetwork(names.network()), Ownership.ofIdentity(network));
@@ -90,10 +89,10 @@ public final class Identities {
         JoinSpec join = network.getSpec().chain().join();
         if (join != null) {
             funding.ensureForJoining();
-            Optional<Genesis> told =
+            Optional<Genesis> fetched =
                     live.isPresent() ? Optional.of(read(live.get())) : Optional.empty();
             return members(
-                    told,
+                    fetched,
                     join.genesisHash(),
                     sorted(keys.joinedAfterGenesis(Set.of(), _ -> true)),
                     this::existsOrIsDesired);
@@ -193,8 +192,7 @@ public final class Identities {
 
     private boolean existsOrIsDesired(MasternodeIdentity masternode) {
         return wanted.contains(masternode.name())
-                || cluster.find(StatefulSet.class, names.statefulSet(masternode.name()))
-                        .isPresent();
+                || cluster.statefulSet(masternode.name()).isPresent();
     }
 
     /** Checks the genesis against the StatefulSets: the ConfigMap is immutable, but can be replaced. */

@@ -1,7 +1,6 @@
 package io.timecoin.operator.controller.identity;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
@@ -20,9 +19,7 @@ import io.timecoin.operator.platform.KeyedMasternode;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.status.ConditionReason;
-
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -36,29 +33,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Creates and verifies the Secrets that hold the masternodes' keys. */
-public final class KeySecrets {
+public record KeySecrets(
+        TimeNetwork network,
+        ClusterView cluster,
+        Applier applier,
+        VersionCache<PublicKey> derived) {
     private static final int TOKEN_BYTES = 32;
-
-    private final TimeNetwork network;
-    private final ClusterView cluster;
-    private final Applier applier;
-    private final SecureRandom random;
-    private final VersionCache<PublicKey> derived;
-    private final Names names;
-
-    public KeySecrets(
-            TimeNetwork network,
-            ClusterView cluster,
-            Applier applier,
-            SecureRandom random,
-            VersionCache<PublicKey> derived) {
-        this.network = network;
-        this.cluster = cluster;
-        this.applier = applier;
-        this.random = random;
-        this.derived = derived;
-        this.names = new Names(network.getMetadata().getName());
-    }
 
     /** Returns the keys of all masternodes in the spec, creating missing ones. */
     List<KeyedMasternode> ensureAll() throws IncidentException {
@@ -112,7 +92,7 @@ public final class KeySecrets {
 
     /** Whether the masternode's key Secret exists. */
     boolean exists(MasternodeIdentity masternode) {
-        return find(names.keySecret(masternode.name())).isPresent();
+        return find(cluster.names().keySecret(masternode.name())).isPresent();
     }
 
     /** Raises an incident if a masternode's registered key is missing, unless the spec declares it lost. */
@@ -120,7 +100,7 @@ public final class KeySecrets {
         if (network.getSpec().isLost(masternode.name())) {
             return;
         }
-        String name = names.keySecret(masternode.name());
+        String name = cluster.names().keySecret(masternode.name());
         Optional<Secret> secret = find(name);
         if (secret.isEmpty()) {
             throw new IncidentException(
@@ -147,7 +127,8 @@ public final class KeySecrets {
     private void adopt(Secret secret, MasternodeIdentity masternode) throws IncidentException {
         applier.adopt(
                 secret,
-                Labels.ofMasternode(names.network(), masternode.name(), masternode.pool()),
+                Labels.ofMasternode(
+                        cluster.names().network(), masternode.name(), masternode.pool()),
                 Ownership.ofIdentity(network));
     }
 
@@ -183,7 +164,7 @@ public final class KeySecrets {
     }
 
     private PublicKey ensure(Masternodes.Desired wanted) throws IncidentException {
-        String name = names.keySecret(wanted.name());
+        String name = cluster.names().keySecret(wanted.name());
         Optional<Secret> known = find(name);
         if (known.isPresent()) {
             applier.requireOwned(known.get());
@@ -207,14 +188,14 @@ public final class KeySecrets {
                         identity(wanted, key.publicKey()),
                         key,
                         Optional.ofNullable(brought),
-                        newToken()));
+                        newRpcToken()));
     }
 
     private MasternodeKey importKey(String name, Masternodes.Desired wanted)
             throws IncidentException {
         String entry = Integer.toString(wanted.ordinal());
         try {
-            return applier.read(named(name))
+            return applier.read(Secret.class, name)
                     .map(Secret::getData)
                     .map(data -> data.get(entry))
                     .map(text -> Base64.getDecoder().decode(text))
@@ -231,22 +212,13 @@ public final class KeySecrets {
 
     /** Confirms a cache miss with the API server, because the informer may lag. */
     private Optional<Secret> find(String name) {
-        Optional<Secret> known = cluster.find(Secret.class, name);
-        return known.isPresent() ? known : applier.read(named(name));
+        return cluster.find(Secret.class, name).or(() -> applier.read(Secret.class, name));
     }
 
-    private Secret named(String name) {
-        return new SecretBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .withNamespace(network.getMetadata().getNamespace())
-                .endMetadata()
-                .build();
-    }
-
-    private String newToken() {
+    /** Generates a bearer token for a node's RPC port. */
+    public static String newRpcToken() {
         byte[] token = new byte[TOKEN_BYTES];
-        random.nextBytes(token);
+        new SecureRandom().nextBytes(token);
         return HexFormat.of().formatHex(token);
     }
 }

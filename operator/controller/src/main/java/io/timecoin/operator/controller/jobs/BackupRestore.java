@@ -11,12 +11,10 @@ import io.timecoin.crds.v1alpha1.status.RepairStep;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
-import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,11 +46,12 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
 
     /** Requires the original genesis. Must run before a new one is generated, which no backup would match. */
     public void requireGenesis() throws IncidentException {
-        ConfigMap genesis = ConfigMaps.genesis(network, "");
-        if (network.getSpec().chain().join() == null && applier.read(genesis).isEmpty()) {
+        String genesis = names().genesis();
+        if (network.getSpec().chain().join() == null
+                && applier.read(ConfigMap.class, genesis).isEmpty()) {
             throw failed(
                     "a backup holds no keys: apply the ConfigMap %s and the Secrets that you saved from the network"
-                            .formatted(genesis.getMetadata().getName()));
+                            .formatted(genesis));
         }
     }
 
@@ -101,7 +100,7 @@ public record BackupRestore(TimeNetwork network, RestoreSpec spec, Applier appli
     }
 
     private PersistentVolumeClaim backupClaim() throws IncidentException {
-        return applier.claim(spec.claimName())
+        return applier.read(PersistentVolumeClaim.class, spec.claimName())
                 .orElseThrow(() ->
                         failed(
                                 "there is no PersistentVolumeClaim %s: correct spec.restore.claimName"

@@ -1,11 +1,8 @@
 package io.timecoin.operator.controller.jobs;
 
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RepairStatus;
 import io.timecoin.crds.v1alpha1.status.RepairStep;
@@ -14,7 +11,6 @@ import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import java.util.Optional;
 
@@ -22,18 +18,7 @@ import java.util.Optional;
  * Runs the Job that the annotation {@link Labels#REPAIR} requests on a hibernated masternode's data, one at a time. The
  * Job and its log remain until the annotation is changed or removed; deleting the Job reruns it.
  */
-public final class Repair {
-    private final TimeNetwork network;
-    private final ClusterView cluster;
-    private final Applier applier;
-    private final Names names;
-
-    public Repair(TimeNetwork network, ClusterView cluster, Applier applier) {
-        this.network = network;
-        this.cluster = cluster;
-        this.applier = applier;
-        this.names = new Names(network.getMetadata().getName());
-    }
+public record Repair(TimeNetwork network, ClusterView cluster, Applier applier) {
 
     /**
      * Starts the requested Job when possible, and returns its status.
@@ -47,7 +32,7 @@ public final class Repair {
         if (asked.isEmpty() && before.repair() == null) {
             return Optional.empty();
         }
-        Optional<Job> job = job();
+        Optional<Job> job = applier.read(Job.class, cluster.names().repairJob());
         if (job.isPresent() && !asked.equals(Labels.findAnnotation(job.get(), Labels.REPAIR))) {
             return replace(job.get(), asked);
         }
@@ -56,16 +41,6 @@ public final class Repair {
         }
         return Optional.of(
                 job.isPresent() ? status(asked.get(), job.get()) : start(asked.get(), decided));
-    }
-
-    private Optional<Job> job() {
-        return applier.read(
-                new JobBuilder()
-                        .withNewMetadata()
-                        .withName(names.repairJob())
-                        .withNamespace(network.getMetadata().getNamespace())
-                        .endMetadata()
-                        .build());
     }
 
     /** Deletes an outdated Job, but never a running one: a partial repair may be worse than none. */
@@ -86,7 +61,7 @@ public final class Repair {
             return new RepairStatus(text, RepairStep.FAILED, RepairRequest.USAGE);
         }
         String masternode = request.get().masternode();
-        Optional<StatefulSet> set = cluster.find(StatefulSet.class, names.statefulSet(masternode));
+        Optional<StatefulSet> set = cluster.statefulSet(masternode);
         if (set.isEmpty()) {
             return new RepairStatus(
                     text, RepairStep.FAILED, "there is no masternode " + masternode);
@@ -97,34 +72,21 @@ public final class Repair {
                     RepairStep.WAITING,
                     masternode + " to hibernate: add it to spec.hibernate");
         }
-        if (applier.read(pod(masternode)).isPresent()) {
+        if (applier.read(Pod.class, cluster.names().pod(masternode)).isPresent()) {
             return new RepairStatus(text, RepairStep.WAITING, masternode + " to stop");
         }
         Job job = applier.createOnce(NodeJobs.repair(network, text, request.get(), set.get()));
         return status(text, job);
     }
 
-    private Pod pod(String masternode) {
-        return new PodBuilder()
-                .withMetadata(
-                        new ObjectMetaBuilder()
-                                .withName(names.pod(masternode))
-                                .withNamespace(network.getMetadata().getNamespace())
-                                .build())
-                .build();
-    }
-
     private RepairStatus status(String request, Job job) {
         RepairStep step = NodeJobs.step(job);
-        Optional<String> said =
+        Optional<String> failure =
                 step == RepairStep.FAILED
                         ? NodeJobs.failure(applier.podsOf(job))
                         : Optional.empty();
-        return new RepairStatus(request, step, said.map(words -> words + "; ").orElse("") + logs());
-    }
-
-    private String logs() {
-        return "see kubectl logs job/%s".formatted(names.repairJob());
+        String logs = "see kubectl logs job/" + cluster.names().repairJob();
+        return new RepairStatus(request, step, failure.map(text -> text + "; ").orElse("") + logs);
     }
 
     /** Whether a repair Job is running on the masternode's data; the masternode must not start meanwhile. */

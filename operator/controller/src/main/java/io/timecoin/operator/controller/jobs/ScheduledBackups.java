@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller.jobs;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -11,7 +12,6 @@ import io.timecoin.operator.controller.resources.RevisionContent;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
-
 import java.time.Instant;
 import java.util.Optional;
 
@@ -67,7 +67,7 @@ public record ScheduledBackups(
                         .filter(ConditionReason.BACKUP_FAILED::matches)
                         .isPresent();
         BackupHealth health = BackupHealth.of(live, failedBefore, now);
-        return applier.claim(spec.claimName()).isPresent()
+        return applier.read(PersistentVolumeClaim.class, spec.claimName()).isPresent()
                 ? health
                 : health.with(
                         ConditionResult.no(

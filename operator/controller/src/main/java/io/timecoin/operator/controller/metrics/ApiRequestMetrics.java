@@ -11,17 +11,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** Counts the operator's requests to the API server. An idle operator should show no writes. */
-public final class ApiRequestMetrics implements Interceptor {
+public record ApiRequestMetrics(MeterRegistry registry) implements Interceptor {
     /** Name of the request counter; its labels are the HTTP method, the resource and the response status. */
     public static final String REQUESTS = "time.operator.api.requests";
 
     private static final String NO_RESPONSE = "none";
-
-    private final MeterRegistry registry;
-
-    public ApiRequestMetrics(MeterRegistry registry) {
-        this.registry = registry;
-    }
 
     @Override
     public void after(

@@ -20,21 +20,18 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import io.timecoin.operator.rollout.reconcile.Hibernation;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 
 /**
  * Exports the operator's decisions and observations, labelled by namespace and network. The registry lives as long as
  * the process; a network's series are removed when it is deleted.
  */
 public final class OperatorMetrics {
-    /** Name of the reconcile timer; its label is the outcome. */
-    public static final String RECONCILE_TIMER = "time.operator.passes";
 
     private static final String LAST_BACKUP = "time.operator.backup.last.success.timestamp.seconds";
 
@@ -48,23 +45,10 @@ public final class OperatorMetrics {
         this.conditions = new ConditionMetrics(registry);
     }
 
-    /** Records the duration and outcome of a reconcile. */
-    void recordReconcile(Timer.Sample pass, boolean succeeded) {
-        pass.stop(
-                Timer.builder(RECONCILE_TIMER)
-                        .description("Duration of reconciles, by outcome")
-                        .tag("outcome", succeeded ? "success" : "failure")
-                        .register(registry));
-    }
-
-    Timer.Sample start() {
-        return Timer.start(registry);
-    }
-
     /** Records a decision, once its status is stored. */
     public void record(
             TimeNetwork network, TimeNetworkStatus previous, Decision decision, Instant now) {
-        Tags tags = tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
+        Tags tags = tags(network);
         decision.events()
                 .forEach(event ->
                         count(
@@ -78,16 +62,16 @@ public final class OperatorMetrics {
 
     /** Exports the latest status of a network, whether or not it can be stored. */
     public void export(TimeNetwork network, TimeNetworkStatus status) {
-        Tags tags = tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
+        Tags tags = tags(network);
         conditions.export(tags, status.conditions());
         if (shown.put(tags, status) == null) {
-            export(tags);
+            registerGauges(tags);
         }
     }
 
     /** Exports when the newest backup of a network was completed; without one the metric is absent. */
     public void exportLastBackup(TimeNetwork network, Optional<Instant> completed) {
-        Tags tags = tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
+        Tags tags = tags(network);
         if (completed.isPresent()) {
             lastBackups.put(tags, completed.get());
             Gauge.builder(
@@ -149,68 +133,69 @@ public final class OperatorMetrics {
         }
     }
 
-    private void export(Tags tags) {
-        Map<String, ToIntFunction<MasternodeCounts>> states = new LinkedHashMap<>();
-        states.put("ready", MasternodeCounts::ready);
-        states.put("live", MasternodeCounts::live);
-        states.put("active", MasternodeCounts::active);
-        states.put("upgraded", MasternodeCounts::upgraded);
-        states.forEach((state, count) ->
-                Gauge.builder("time.operator.masternodes", () -> masternodes(tags, count))
+    private void registerGauges(Tags tags) {
+        Map<String, ToLongFunction<TimeNetworkStatus>> own =
+                Map.of(
+                        "ready", ofCounts(MasternodeCounts::ready),
+                        "live", ofCounts(MasternodeCounts::live),
+                        "active", ofCounts(MasternodeCounts::active),
+                        "upgraded", ofCounts(MasternodeCounts::upgraded),
+                        "desired", OperatorMetrics::desired);
+        own.forEach((state, count) ->
+                gauge("time.operator.masternodes", tags, count)
                         .description("Masternodes by state")
-                        .tags(tags.and("state", state))
+                        .tag("state", state)
                         .register(registry));
-        Gauge.builder("time.operator.masternodes", () -> desired(tags))
-                .description("Masternodes by state")
-                .tags(tags.and("state", "desired"))
-                .register(registry);
-        Map<String, ToIntFunction<ChainStatus>> ofChain = new LinkedHashMap<>();
-        ofChain.put("counted", ChainStatus::members);
-        ofChain.put("live", ChainStatus::live);
-        ofChain.put("outdated", ChainStatus::outdated);
-        ofChain.put("waiting_to_stop", OperatorMetrics::waitingToStop);
-        ofChain.put("standby", ofSeats(SeatsStatus::standbys));
-        ofChain.put("unendorsed", ofSeats(SeatsStatus::unendorsed));
-        ofChain.forEach((state, count) ->
-                Gauge.builder("time.operator.chain.masternodes", () -> ofChain(tags, count))
+        Map<String, ToLongFunction<ChainStatus>> all =
+                Map.of(
+                        "counted", ChainStatus::members,
+                        "live", ChainStatus::live,
+                        "outdated", ChainStatus::outdated,
+                        "waiting_to_stop", OperatorMetrics::waitingToStop,
+                        "standby", ofSeats(SeatsStatus::standbys),
+                        "unendorsed", ofSeats(SeatsStatus::unendorsed));
+        all.forEach((state, count) ->
+                gauge("time.operator.chain.masternodes", tags, ofChain(count))
                         .description("Masternodes of all owners, by state")
-                        .tags(tags.and("state", state))
+                        .tag("state", state)
                         .register(registry));
-        Gauge.builder("time.operator.seats.held", () -> ofChain(tags, OperatorMetrics::seatsHeld))
+        gauge("time.operator.seats.held", tags, ofChain(OperatorMetrics::seatsHeld))
                 .description("Voting seats that the network's own masternodes hold")
-                .tags(tags)
                 .register(registry);
-        Gauge.builder("time.operator.missed.slots", () -> missedSlots(tags))
+        gauge("time.operator.missed.slots", tags, ofChain(ChainStatus::missedSlots))
                 .description("Missed slots: the highest count that any node reports")
-                .tags(tags)
                 .register(registry);
+    }
+
+    /** Starts a gauge that reads the network's latest status. */
+    private Gauge.Builder<?> gauge(
+            String name, Tags tags, ToLongFunction<TimeNetworkStatus> value) {
+        return Gauge.builder(
+                        name,
+                        () ->
+                                Optional.ofNullable(shown.get(tags))
+                                        .map(value::applyAsLong)
+                                        .orElse(0L))
+                .tags(tags);
     }
 
     /** Excludes hibernated masternodes, so that alerts do not report them as missing. */
-    private int desired(Tags tags) {
-        return Optional.ofNullable(shown.get(tags))
-                .filter(status -> !Hibernation.isHibernated(status))
-                .map(status ->
-                        masternodes(tags, MasternodeCounts::desired) - status.hibernated().size())
-                .orElse(0);
+    private static long desired(TimeNetworkStatus status) {
+        long all = ofCounts(MasternodeCounts::desired).applyAsLong(status);
+        return Hibernation.isHibernated(status) ? 0 : all - status.hibernated().size();
     }
 
-    private int masternodes(Tags tags, ToIntFunction<MasternodeCounts> count) {
-        return Optional.ofNullable(shown.get(tags))
-                .map(TimeNetworkStatus::masternodes)
-                .map(count::applyAsInt)
-                .orElse(0);
+    private static ToLongFunction<TimeNetworkStatus> ofCounts(
+            ToLongFunction<MasternodeCounts> count) {
+        return status -> status.masternodes() == null ? 0 : count.applyAsLong(status.masternodes());
     }
 
-    private int ofChain(Tags tags, ToIntFunction<ChainStatus> count) {
-        return Optional.ofNullable(shown.get(tags))
-                .map(TimeNetworkStatus::chain)
-                .map(count::applyAsInt)
-                .orElse(0);
+    private static ToLongFunction<TimeNetworkStatus> ofChain(ToLongFunction<ChainStatus> count) {
+        return status -> status.chain() == null ? 0 : count.applyAsLong(status.chain());
     }
 
-    private static ToIntFunction<ChainStatus> ofSeats(ToIntFunction<SeatsStatus> count) {
-        return chain -> chain.seats() == null ? 0 : count.applyAsInt(chain.seats());
+    private static ToLongFunction<ChainStatus> ofSeats(ToLongFunction<SeatsStatus> count) {
+        return chain -> chain.seats() == null ? 0 : count.applyAsLong(chain.seats());
     }
 
     /** Before rule set 3, every registered masternode votes. */
@@ -218,19 +203,16 @@ public final class OperatorMetrics {
         return chain.seats() == null ? chain.registered() : chain.seats().held();
     }
 
-    private static int waitingToStop(ChainStatus chain) {
-        return (int) chain.masternodes().stream().filter(one -> one.waitsToStop() != null).count();
-    }
-
-    private long missedSlots(Tags tags) {
-        return Optional.ofNullable(shown.get(tags))
-                .map(TimeNetworkStatus::chain)
-                .map(ChainStatus::missedSlots)
-                .orElse(0L);
+    private static long waitingToStop(ChainStatus chain) {
+        return chain.masternodes().stream().filter(one -> one.waitsToStop() != null).count();
     }
 
     private void count(String name, String description, Tags tags) {
         Counter.builder(name).description(description).tags(tags).register(registry).increment();
+    }
+
+    private static Tags tags(TimeNetwork network) {
+        return tags(network.getMetadata().getNamespace(), network.getMetadata().getName());
     }
 
     private static Tags tags(String namespace, String name) {

@@ -13,7 +13,9 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.operator.controller.resources.KeySecret;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -38,12 +40,14 @@ public final class ClusterView {
 
     private final Map<Class<? extends HasMetadata>, Map<String, HasMetadata>> objects =
             new LinkedHashMap<>();
+    private final Names names;
 
     /**
      * Takes the snapshot for one reconcile. It lists the informers directly, because the SDK returns secondary
      * resources as sets, which hashes every Pod in full.
      */
     public ClusterView(TimeNetwork network, Context<StoredNetwork> context) {
+        names = new Names(network.getMetadata().getName());
         for (Class<? extends HasMetadata> kind : KINDS) {
             Map<String, HasMetadata> byName = new LinkedHashMap<>();
             informer(kind, context)
@@ -66,6 +70,27 @@ public final class ClusterView {
         return Labels.find(object, Labels.NETWORK)
                 .filter(network.getMetadata().getName()::equals)
                 .isPresent();
+    }
+
+    /** The names of the network's objects. */
+    public Names names() {
+        return names;
+    }
+
+    public Optional<Pod> pod(String masternode) {
+        return find(Pod.class, names.pod(masternode));
+    }
+
+    public Optional<StatefulSet> statefulSet(String masternode) {
+        return find(StatefulSet.class, names.statefulSet(masternode));
+    }
+
+    public Optional<PersistentVolumeClaim> claim(String masternode) {
+        return find(PersistentVolumeClaim.class, names.claim(masternode));
+    }
+
+    public Optional<String> rpcToken(String masternode) {
+        return find(Secret.class, names.keySecret(masternode)).flatMap(KeySecret::rpcToken);
     }
 
     /** The object of this kind and name. */

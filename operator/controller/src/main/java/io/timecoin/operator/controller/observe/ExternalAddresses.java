@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.ServiceStatus;
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.platform.PeerList;
-import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,12 +15,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Resolves the external addresses that masternodes advertise, from their per-masternode Services. */
-public record ExternalAddresses(Names names, ClusterView cluster, Hosts hosts) {
+public record ExternalAddresses(ClusterView cluster, Hosts hosts) {
     /** Returns an entry for each masternode that has an address yet. */
     public List<PeerList.Entry> of(List<MasternodeIdentity> masternodes) {
         List<PeerList.Entry> entries = new ArrayList<>();
         for (MasternodeIdentity one : masternodes) {
-            cluster.find(Service.class, names.ownPeerService(one.name()))
+            cluster.find(Service.class, cluster.names().ownPeerService(one.name()))
                     .flatMap(service -> address(service, one.name()))
                     .map(address -> new PeerList.Entry(one.name(), one.key(), address.toString()))
                     .ifPresent(entries::add);
@@ -52,7 +51,7 @@ public record ExternalAddresses(Names names, ClusterView cluster, Hosts hosts) {
 
     /** With {@code externalTrafficPolicy: Local}, a NodePort is reachable only on the Pod's own host. */
     private Optional<String> host(String masternode) {
-        Optional<Pod> pod = cluster.find(Pod.class, names.pod(masternode));
+        Optional<Pod> pod = cluster.pod(masternode);
         return pod.map(PodStatusView::new)
                 .flatMap(PodStatusView::host)
                 .flatMap(hosts::externalAddress)

@@ -1,11 +1,11 @@
 package io.timecoin.operator.controller.observe;
 
+import static io.timecoin.operator.controller.observe.OptionalReads.unlessForbidden;
+
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,13 +55,6 @@ public final class Hosts {
     }
 
     private Optional<Node> read(String host) {
-        try {
-            return Optional.ofNullable(client.nodes().withName(host).get());
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return unlessForbidden(() -> Optional.ofNullable(client.nodes().withName(host).get()));
     }
 }

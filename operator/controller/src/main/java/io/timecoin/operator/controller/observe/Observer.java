@@ -2,16 +2,13 @@ package io.timecoin.operator.controller.observe;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.operator.controller.resources.KeySecret;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.Ports;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.ContainerState;
 import io.timecoin.operator.rollout.network.Health;
 import io.timecoin.operator.rollout.network.Masternode;
@@ -19,6 +16,7 @@ import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.network.RegistrationState;
 import java.net.URI;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,21 +59,16 @@ public final class Observer implements AutoCloseable {
             RegistrationState registration,
             Map<String, Set<String>> alike,
             ClusterView cluster) {
-        List<CompletableFuture<Masternode>> looks =
-                masternodes.stream()
-                        .map(masternode ->
-                                CompletableFuture.supplyAsync(
-                                        () ->
-                                                observeMasternode(
-                                                        network,
-                                                        masternode,
-                                                        alike.getOrDefault(
-                                                                masternode.name(), Set.of()),
-                                                        cluster),
-                                        polls))
-                        .toList();
+        List<CompletableFuture<Masternode>> pending = new ArrayList<>();
+        for (MasternodeIdentity masternode : masternodes) {
+            Set<String> revisions = alike.getOrDefault(masternode.name(), Set.of());
+            pending.add(
+                    CompletableFuture.supplyAsync(
+                            () -> observeMasternode(network, masternode, revisions, cluster),
+                            polls));
+        }
         return new Observation(
-                looks.stream().map(CompletableFuture::join).toList(),
+                pending.stream().map(CompletableFuture::join).toList(),
                 registration,
                 clock.instant());
     }
@@ -85,13 +78,9 @@ public final class Observer implements AutoCloseable {
             MasternodeIdentity masternode,
             Set<String> alike,
             ClusterView cluster) {
-        Names names = new Names(network.getMetadata().getName());
-        Optional<StatefulSet> set =
-                cluster.find(StatefulSet.class, names.statefulSet(masternode.name()));
-        Optional<PersistentVolumeClaim> claim =
-                cluster.find(PersistentVolumeClaim.class, names.claim(masternode.name()));
-        Optional<PodStatusView> pod =
-                cluster.find(Pod.class, names.pod(masternode.name())).map(PodStatusView::new);
+        Optional<StatefulSet> set = cluster.statefulSet(masternode.name());
+        Optional<PersistentVolumeClaim> claim = cluster.claim(masternode.name());
+        Optional<PodStatusView> pod = cluster.pod(masternode.name()).map(PodStatusView::new);
         return new Masternode(
                 masternode.name(),
                 masternode.pool(),
@@ -150,11 +139,7 @@ public final class Observer implements AutoCloseable {
     }
 
     private Optional<NodeAccess> access(TimeNetwork network, Pod pod, ClusterView cluster) {
-        Names names = new Names(network.getMetadata().getName());
-        Optional<String> token =
-                Labels.find(pod, Labels.MASTERNODE)
-                        .flatMap(name -> cluster.find(Secret.class, names.keySecret(name)))
-                        .flatMap(KeySecret::rpcToken);
+        Optional<String> token = Labels.find(pod, Labels.MASTERNODE).flatMap(cluster::rpcToken);
         return rpc(network, pod).map(uri -> new NodeAccess(uri, token));
     }
 

@@ -1,16 +1,13 @@
 package io.timecoin.operator.controller.observe;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,14 +27,14 @@ public record Placement(List<Optional<Site>> sites) {
     record Site(String host, Optional<String> zone) {}
 
     /** Returns the placement of a network's voters that are not hibernated. */
-    public static Placement of(Names names, ClusterView cluster, Hosts hosts, ChainStatus chain) {
+    public static Placement of(ClusterView cluster, Hosts hosts, ChainStatus chain) {
         return new Placement(
                 cluster.all(StatefulSet.class).stream()
                         .filter(set -> set.getSpec().getReplicas() > 0)
                         .flatMap(set -> MasternodeStatefulSet.identity(set).stream())
                         .filter(masternode -> masternode.tier() != Tier.NONE)
                         .filter(masternode -> !isStandby(chain, masternode.name()))
-                        .map(masternode -> cluster.find(Pod.class, names.pod(masternode.name())))
+                        .map(masternode -> cluster.pod(masternode.name()))
                         .map(pod -> pod.flatMap(found -> site(new PodStatusView(found), hosts)))
                         .toList());
     }

@@ -1,10 +1,10 @@
 package io.timecoin.operator.controller.observe;
 
+import static io.timecoin.operator.controller.observe.OptionalReads.unlessForbidden;
+
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -12,33 +12,21 @@ import java.util.Optional;
  * Finds out why a StatefulSet has no Pod. Kubernetes reports a rejection by a quota or policy only as an event, so
  * without permission to read events nothing is found.
  */
-public final class PodCreationFailures {
-    private final KubernetesClient client;
-
-    public PodCreationFailures(KubernetesClient client) {
-        this.client = client;
-    }
-
+public record PodCreationFailures(KubernetesClient client) {
     /** Returns the message of the StatefulSet's latest FailedCreate event. */
     Optional<String> of(StatefulSet set) {
-        try {
-            return client
-                    .v1()
-                    .events()
-                    .inNamespace(set.getMetadata().getNamespace())
-                    .withField("involvedObject.uid", set.getMetadata().getUid())
-                    .withField("reason", "FailedCreate")
-                    .list()
-                    .getItems()
-                    .stream()
-                    .max(Comparator.comparing(PodCreationFailures::time))
-                    .map(Event::getMessage);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return unlessForbidden(() ->
+                client
+                        .v1()
+                        .events()
+                        .inNamespace(set.getMetadata().getNamespace())
+                        .withField("involvedObject.uid", set.getMetadata().getUid())
+                        .withField("reason", "FailedCreate")
+                        .list()
+                        .getItems()
+                        .stream()
+                        .max(Comparator.comparing(PodCreationFailures::time))
+                        .map(Event::getMessage));
     }
 
     private static String time(Event event) {

@@ -13,16 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Emits Kubernetes events for a TimeNetwork, and logs them. */
-public final class EventRecorder {
+public record EventRecorder(KubernetesClient client, TimeNetwork network) {
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
-
-    private final KubernetesClient client;
-    private final TimeNetwork network;
-
-    public EventRecorder(KubernetesClient client, TimeNetwork network) {
-        this.client = client;
-        this.network = network;
-    }
 
     /** Emits an event of the rollout core. */
     public void emit(RolloutEvent event, Instant now) {

@@ -13,7 +13,6 @@ import io.timecoin.operator.controller.apply.IncidentException;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.Metadata;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +54,8 @@ public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applie
         if (!isLost) {
             return Optional.empty();
         }
-        Optional<ConfigMap> live = live().or(() -> applier.read(resource(stored)));
+        Optional<ConfigMap> live =
+                live().or(() -> applier.read(ConfigMap.class, cluster.names().rollouts()));
         if (live.isPresent()) {
             applier.requireOwned(live.get());
         }
@@ -72,26 +72,24 @@ public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applie
         } catch (KubernetesClientException | IllegalArgumentException e) {
             LOG.warn(
                     "ConfigMap {} is unreadable, so the rollout history starts empty: {}",
-                    name(),
+                    cluster.names().rollouts(),
                     e.getMessage());
             return Optional.empty();
         }
     }
 
     private Optional<ConfigMap> live() {
-        return cluster.find(ConfigMap.class, name());
+        return cluster.find(ConfigMap.class, cluster.names().rollouts());
     }
 
     private ConfigMap resource(TimeNetworkStatus saved) {
         return new ConfigMapBuilder()
                 .withMetadata(
                         Metadata.owned(
-                                network, name(), Labels.ofNetwork(network.getMetadata().getName())))
+                                network,
+                                cluster.names().rollouts(),
+                                Labels.ofNetwork(network.getMetadata().getName())))
                 .withData(Map.of(FILE, JSON.asJson(saved)))
                 .build();
-    }
-
-    private String name() {
-        return new Names(network.getMetadata().getName()).rollouts();
     }
 }

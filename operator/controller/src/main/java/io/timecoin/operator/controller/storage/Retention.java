@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,22 +20,19 @@ import io.timecoin.operator.controller.resources.MasternodeStatefulSet;
 import io.timecoin.operator.controller.resources.Ownership;
 import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies {@code storage.reclaim} to the objects that exist. A network can be deleted at any moment, so this comes before every step
@@ -50,7 +46,6 @@ public final class Retention {
     private final boolean isSpecComplete;
     private final ClusterView cluster;
     private final KubernetesClient client;
-    private final Names names;
     private final List<String> refused = new ArrayList<>();
 
     public Retention(NetworkReading reading, ClusterView cluster, KubernetesClient client) {
@@ -58,7 +53,6 @@ public final class Retention {
         this.isSpecComplete = reading.unreadable().isEmpty();
         this.cluster = cluster;
         this.client = client;
-        this.names = new Names(network.getMetadata().getName());
     }
 
     /**
@@ -111,8 +105,8 @@ public final class Retention {
         return Stream.<Stream<? extends HasMetadata>>of(
                         keys,
                         cluster.find(Secret.class, FundingSecret.name(network)).stream(),
-                        cluster.find(Secret.class, names.rpcClientSecret()).stream(),
-                        cluster.find(ConfigMap.class, names.genesis()).stream())
+                        cluster.find(Secret.class, cluster.names().rpcClientSecret()).stream(),
+                        cluster.find(ConfigMap.class, cluster.names().genesis()).stream())
                 .<HasMetadata>flatMap(objects -> objects)
                 .toList();
     }
@@ -139,11 +133,8 @@ public final class Retention {
     private Optional<PersistentVolumeClaim> claimWithoutPod(StatefulSet set) {
         return Labels.find(set, Labels.MASTERNODE)
                 .filter(masternode ->
-                        cluster.find(Pod.class, names.pod(masternode))
-                                .filter(pod -> !pod.isMarkedForDeletion())
-                                .isEmpty())
-                .flatMap(masternode ->
-                        cluster.find(PersistentVolumeClaim.class, names.claim(masternode)));
+                        cluster.pod(masternode).filter(pod -> !pod.isMarkedForDeletion()).isEmpty())
+                .flatMap(cluster::claim);
     }
 
     /** A claim that has another owner is not taken over, nor one whose Pod is about to be created. */
@@ -189,13 +180,7 @@ public final class Retention {
             return true;
         } catch (KubernetesClientException e) {
             if (Applier.isRejection(e)) {
-                refused.add(
-                        "%s was refused (%s)"
-                                .formatted(
-                                        name,
-                                        e.getStatus() == null
-                                                ? e.getMessage()
-                                                : e.getStatus().getMessage()));
+                refused.add("%s was refused (%s)".formatted(name, Applier.messageOf(e)));
             } else if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
             }

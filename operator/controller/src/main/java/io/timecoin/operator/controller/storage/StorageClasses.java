@@ -1,13 +1,14 @@
 package io.timecoin.operator.controller.storage;
 
+import static io.timecoin.operator.controller.observe.OptionalReads.unlessForbidden;
+
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.VersionInfo;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.KubernetesResourceUtil;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,18 +64,13 @@ public final class StorageClasses {
     }
 
     private Optional<StorageClass> find(@Nullable String name) {
-        return name == null
-                ? unlessForbidden(
-                        () -> all().stream().filter(StorageClasses::isDefault).findFirst())
-                : unlessForbidden(() ->
-                        Optional.of(name)
-                                .filter(KubernetesResourceUtil::isValidSubdomainName)
-                                .map(valid ->
-                                        client.storage()
-                                                .v1()
-                                                .storageClasses()
-                                                .withName(valid)
-                                                .get()));
+        if (name == null) {
+            return unlessForbidden(
+                    () -> all().stream().filter(StorageClasses::isDefault).findFirst());
+        }
+        return KubernetesResourceUtil.isValidSubdomainName(name)
+                ? read(client.storage().v1().storageClasses().withName(name))
+                : Optional.empty();
     }
 
     private List<StorageClass> all() {
@@ -82,13 +78,7 @@ public final class StorageClasses {
     }
 
     private boolean supportsReadWriteOncePod(StorageClass storageClass) {
-        return unlessForbidden(() ->
-                        Optional.ofNullable(
-                                client.storage()
-                                        .v1()
-                                        .csiDrivers()
-                                        .withName(storageClass.getProvisioner())
-                                        .get()))
+        return read(client.storage().v1().csiDrivers().withName(storageClass.getProvisioner()))
                 .filter(driver ->
                         appliesFsGroup(
                                 driver.getSpec().getFsGroupPolicy(), client::getKubernetesVersion))
@@ -108,18 +98,11 @@ public final class StorageClasses {
         return Labels.findAnnotation(storageClass, IS_DEFAULT).filter("true"::equals).isPresent();
     }
 
-    private static List<String> names(List<StorageClass> classes) {
-        return classes.stream().map(found -> found.getMetadata().getName()).sorted().toList();
+    private static <T> Optional<T> read(Resource<T> object) {
+        return unlessForbidden(() -> Optional.ofNullable(object.get()));
     }
 
-    private static <T> Optional<T> unlessForbidden(Supplier<Optional<T>> read) {
-        try {
-            return read.get();
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+    private static List<String> names(List<StorageClass> classes) {
+        return classes.stream().map(found -> found.getMetadata().getName()).sorted().toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.timecoin.operator.controller.storage;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
@@ -11,25 +10,12 @@ import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
 import io.timecoin.operator.controller.resources.VolumeClaim;
 import io.timecoin.operator.platform.SharedChain;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.status.ConditionReason;
-
 import java.util.List;
 import java.util.Optional;
 
 /** Determines the volume claim of each masternode. */
-public final class VolumeClaims {
-    private final TimeNetwork network;
-    private final ClusterView cluster;
-    private final StorageClasses classes;
-    private final Names names;
-
-    public VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClasses classes) {
-        this.network = network;
-        this.cluster = cluster;
-        this.classes = classes;
-        this.names = new Names(network.getMetadata().getName());
-    }
+public record VolumeClaims(TimeNetwork network, ClusterView cluster, StorageClasses classes) {
 
     /**
      * Returns a masternode's claim: that of its live StatefulSet, or else the one that the spec asks for.
@@ -44,7 +30,7 @@ public final class VolumeClaims {
             return VolumeClaim.of(live.get(), reclaim);
         }
         StorageSpec wanted = find(masternode.pool()).orElse(StorageSpec.DEFAULT);
-        if (cluster.find(PersistentVolumeClaim.class, names.claim(masternode.name())).isEmpty()) {
+        if (cluster.claim(masternode.name()).isEmpty()) {
             requireClass(masternode.pool(), wanted);
         }
         return new VolumeClaim(

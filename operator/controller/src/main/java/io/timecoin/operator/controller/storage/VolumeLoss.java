@@ -2,19 +2,16 @@ package io.timecoin.operator.controller.storage;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.controller.observe.ClusterView;
 import io.timecoin.operator.platform.kubernetes.Labels;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -72,7 +69,7 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
         if (mark(set).isEmpty() || set.isMarkedForDeletion()) {
             return Optional.empty();
         }
-        String name = "claim " + names().claim(masternode(set));
+        String name = "claim " + cluster.names().claim(masternode(set));
         Optional<PersistentVolumeClaim> claim = claim(set);
         if (claim.isEmpty() || claim.get().isMarkedForDeletion()) {
             return Optional.of(name + " was deleted");
@@ -92,13 +89,11 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
     }
 
     private boolean isReady(StatefulSet set) {
-        return cluster.find(Pod.class, names().pod(masternode(set)))
-                .filter(Readiness::isPodReady)
-                .isPresent();
+        return cluster.pod(masternode(set)).filter(Readiness::isPodReady).isPresent();
     }
 
     private Optional<PersistentVolumeClaim> claim(StatefulSet set) {
-        return cluster.find(PersistentVolumeClaim.class, names().claim(masternode(set)));
+        return cluster.claim(masternode(set));
     }
 
     private static Optional<String> mark(HasMetadata object) {
@@ -107,9 +102,5 @@ public record VolumeLoss(TimeNetwork network, ClusterView cluster, Applier appli
 
     private static String masternode(StatefulSet set) {
         return Labels.find(set, Labels.MASTERNODE).orElse("");
-    }
-
-    private Names names() {
-        return new Names(network.getMetadata().getName());
     }
 }

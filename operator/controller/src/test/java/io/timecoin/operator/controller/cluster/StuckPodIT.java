@@ -66,10 +66,10 @@ class StuckPodIT {
             Applier applier = new Applier(cluster.client, network, new VersionCache<>());
             Pod pod = pod(cluster, "gold-0");
 
-            applier.deletePod(pod.getMetadata().getName(), "uid-of-its-predecessor");
+            applier.podDeletion().delete(pod.getMetadata().getName(), "uid-of-its-predecessor");
             assertThat(pod(cluster, "gold-0").getMetadata().getDeletionTimestamp()).isNull();
 
-            applier.deletePod(pod.getMetadata().getName(), uid(pod));
+            applier.podDeletion().delete(pod.getMetadata().getName(), uid(pod));
             assertThat(pod(cluster, "gold-0").getMetadata().getDeletionTimestamp()).isNotNull();
         }
     }
