@@ -1,16 +1,12 @@
 package io.timecoin.console.chart;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.console.network.SnapshotCache;
 import io.timecoin.operator.platform.MetricsText;
 import io.timecoin.operator.platform.NodeClient;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,6 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Samples a network's metrics every minute while the console runs, and keeps the last 24 hours. */
 public final class SampleHistory implements AutoCloseable {
@@ -31,12 +29,55 @@ public final class SampleHistory implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final int MAX_SAMPLES = 24 * 60;
 
+    /** The charted values, by JSON key. The browser derives rates from the counters. */
+    private static final List<Series> SERIES =
+            List.of(
+                    new Series("at", scrape -> scrape.snapshot().at().getEpochSecond()),
+                    Series.max("height", "time_node_height"),
+                    new Series("missedSlots", Scrape::missedSlots),
+                    Series.max("madeFinal", "time_node_transactions_total{fate=\"finalized\"}"),
+                    Series.max("pending", "time_node_transactions_pending"),
+                    Series.max("memoryBytes", "time_node_resident_memory_bytes"),
+                    Series.total("diskBytes", "time_node_data_bytes"),
+                    Series.total("sent", "time_node_finality_seconds_count"),
+                    new Series(
+                            "waitedSeconds",
+                            scrape -> scrape.sum("time_node_finality_seconds_sum")));
+
     private final SnapshotCache snapshots;
     private final NodeClient client;
-    private final Deque<Sample> samples = new ArrayDeque<>();
+    private final Deque<List<Number>> samples = new ArrayDeque<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("console-history").factory());
+
+    private record Series(String key, Function<Scrape, Number> value) {
+        static Series max(String key, String metric) {
+            return new Series(key, scrape -> scrape.max(metric));
+        }
+
+        static Series total(String key, String metric) {
+            return new Series(key, scrape -> (long) scrape.sum(metric));
+        }
+    }
+
+    /** The metrics of the masternodes that responded. */
+    private record Scrape(NetworkSnapshot snapshot, List<MetricsText> nodes) {
+        long max(String metric) {
+            return nodes.stream().mapToLong(node -> Math.round(node.value(metric))).max().orElse(0);
+        }
+
+        double sum(String metric) {
+            return nodes.stream().mapToDouble(node -> node.value(metric)).sum();
+        }
+
+        long missedSlots() {
+            return snapshot.highestNode()
+                    .flatMap(NetworkSnapshot.Node::status)
+                    .map(status -> status.chain().missedSlots())
+                    .orElse(0L);
+        }
+    }
 
     public SampleHistory(SnapshotCache snapshots, Clock clock) {
         this.snapshots = snapshots;
@@ -67,20 +108,8 @@ public final class SampleHistory implements AutoCloseable {
             scrape(node).ifPresent(metrics::add);
         }
         if (!metrics.isEmpty()) {
-            add(
-                    new Sample(
-                            snapshot.at(),
-                            max(metrics, "time_node_height"),
-                            snapshot.highestNode()
-                                    .flatMap(NetworkSnapshot.Node::status)
-                                    .map(status -> status.chain().missedSlots())
-                                    .orElse(0L),
-                            max(metrics, "time_node_transactions_total{fate=\"finalized\"}"),
-                            max(metrics, "time_node_transactions_pending"),
-                            max(metrics, "time_node_resident_memory_bytes"),
-                            (long) sum(metrics, "time_node_data_bytes"),
-                            (long) sum(metrics, "time_node_finality_seconds_count"),
-                            sum(metrics, "time_node_finality_seconds_sum")));
+            Scrape scrape = new Scrape(snapshot, metrics);
+            add(SERIES.stream().map(series -> series.value().apply(scrape)).toList());
         }
     }
 
@@ -95,15 +124,7 @@ public final class SampleHistory implements AutoCloseable {
         }
     }
 
-    private static long max(List<MetricsText> nodes, String metric) {
-        return nodes.stream().mapToLong(node -> Math.round(node.value(metric))).max().orElse(0);
-    }
-
-    private static double sum(List<MetricsText> nodes, String metric) {
-        return nodes.stream().mapToDouble(node -> node.value(metric)).sum();
-    }
-
-    private synchronized void add(Sample sample) {
+    private synchronized void add(List<Number> sample) {
         samples.addLast(sample);
         if (samples.size() > MAX_SAMPLES) {
             samples.removeFirst();
@@ -113,20 +134,13 @@ public final class SampleHistory implements AutoCloseable {
     /** Returns the samples as one array per series, for the charts. */
     public synchronized ObjectNode json() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        addSeries(json, "at", sample -> sample.at().getEpochSecond());
-        addSeries(json, "height", Sample::height);
-        addSeries(json, "missedSlots", Sample::missedSlots);
-        addSeries(json, "madeFinal", Sample::finalized);
-        addSeries(json, "pending", Sample::pending);
-        addSeries(json, "memoryBytes", Sample::memoryBytes);
-        addSeries(json, "diskBytes", Sample::diskBytes);
-        addSeries(json, "sent", Sample::finalityCount);
-        addSeries(json, "waitedSeconds", Sample::finalitySeconds);
+        for (int i = 0; i < SERIES.size(); i++) {
+            ArrayNode values = json.putArray(SERIES.get(i).key());
+            for (List<Number> sample : samples) {
+                values.addPOJO(sample.get(i));
+            }
+        }
         return json;
-    }
-
-    private void addSeries(ObjectNode json, String name, Function<Sample, Number> value) {
-        samples.stream().map(value).forEach(json.putArray(name)::addPOJO);
     }
 
     @Override
