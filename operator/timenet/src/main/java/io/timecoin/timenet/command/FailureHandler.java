@@ -21,24 +21,20 @@ public record FailureHandler(Terminal terminal) implements IExecutionExceptionHa
     @Override
     public int handleExecutionException(
             Exception failure, CommandLine command, ParseResult arguments) throws Exception {
-        return report(failure);
-    }
-
-    private int report(Exception failure) throws Exception {
-        return switch (failure) {
-            case CommandException expected -> {
-                terminal.printErr("timenet: " + expected.getMessage());
-                yield expected.exitCode().number();
-            }
-            case RpcException call -> report(explain(call));
-            case WalletException wallet ->
-                    report(CommandException.failed(String.valueOf(wallet.getMessage())));
-            case KubernetesClientException cluster -> report(ClusterFailures.explain(cluster));
-            case UncheckedIOException wrapped ->
-                    report(explain(Objects.requireNonNull(wrapped.getCause())));
-            case IOException disk -> report(explain(disk));
-            default -> throw failure;
-        };
+        CommandException expected =
+                switch (failure) {
+                    case CommandException own -> own;
+                    case RpcException call -> explain(call);
+                    case WalletException wallet ->
+                            CommandException.failed(String.valueOf(wallet.getMessage()));
+                    case KubernetesClientException cluster -> ClusterFailures.explain(cluster);
+                    case UncheckedIOException wrapped ->
+                            explain(Objects.requireNonNull(wrapped.getCause()));
+                    case IOException disk -> explain(disk);
+                    default -> throw failure;
+                };
+        terminal.printErr("timenet: " + expected.getMessage());
+        return expected.exitCode().number();
     }
 
     private static CommandException explain(RpcException failure) {

@@ -11,7 +11,6 @@ import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,15 +107,11 @@ public final class StatusLines {
 
     /** Formats the unhealthy conditions. */
     public static List<String> unhealthyConditions(TimeNetworkStatus status) {
-        return new HealthSummary(status)
-                .unhealthy().stream()
-                        .map(one ->
-                                "%s %s (%s): %s"
-                                        .formatted(
-                                                one.getType(),
-                                                one.getStatus(),
-                                                one.getReason(),
-                                                one.getMessage()))
-                        .toList();
+        return new HealthSummary(status).unhealthy().stream().map(StatusLines::describe).toList();
+    }
+
+    private static String describe(Condition one) {
+        return "%s %s (%s): %s"
+                .formatted(one.getType(), one.getStatus(), one.getReason(), one.getMessage());
     }
 }

@@ -8,18 +8,15 @@ import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.container.ContainerBuild;
 import io.timecoin.timenet.container.ImageArchives;
 import io.timecoin.timenet.image.Distribution;
-import io.timecoin.timenet.image.Image;
 import io.timecoin.timenet.local.ImageSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -39,14 +36,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class ImageBuildCommand implements Callable<Integer> {
     private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
-
-    /** The destination of a built image. */
-    private enum Kind {
-        /** The image store of the local platform. */
-        LOCAL,
-        ARCHIVE,
-        PUSHED
-    }
 
     private final CliContext context;
 
@@ -96,50 +85,36 @@ public final class ImageBuildCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         checkOptions();
         for (ImageReference name : references()) {
-            for (Kind kind :
-                    kinds(ContainerBuild.isOperator(name) || ContainerBuild.isTestnet(name))) {
-                build(name, kind);
-            }
+            build(name);
         }
         return ExitCode.OK.number();
     }
 
-    private void build(ImageReference name, Kind kind) throws IOException {
-        switch (kind) {
-            case LOCAL -> buildLocal(name);
-            case ARCHIVE -> buildArchive(name, output.orElseGet(() -> defaultOutput(name)));
-            case PUSHED -> push(name);
+    /** Builds an image for the requested destinations, or for its default ones. */
+    private void build(ImageReference name) throws IOException {
+        boolean containerOnly = ContainerBuild.isOperator(name) || ContainerBuild.isTestnet(name);
+        boolean archiveRequested = archive || output.isPresent();
+        boolean useDefaults = !archiveRequested && !push;
+        if (useDefaults && !containerOnly) {
+            buildLocal(name);
         }
-    }
-
-    /** Returns the requested destinations, or the defaults for the image. */
-    private Set<Kind> kinds(boolean containerOnly) {
-        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-        if (archive || output.isPresent()) {
-            kinds.add(Kind.ARCHIVE);
+        if (archiveRequested || (useDefaults && (containerOnly || names.isEmpty()))) {
+            buildArchive(name, output.orElseGet(() -> defaultOutput(name)));
         }
         if (push) {
-            kinds.add(Kind.PUSHED);
+            ContainerBuild.on(context).push(name, settings, base);
+            context.terminal().print("pushed " + name);
         }
-        if (kinds.isEmpty() && !containerOnly) {
-            kinds.add(Kind.LOCAL);
-        }
-        if (kinds.isEmpty() || (names.isEmpty() && !push)) {
-            kinds.add(Kind.ARCHIVE);
-        }
-        return kinds;
     }
 
     private void checkOptions() {
-        settings.keySet().stream()
-                .filter(name -> !VARIABLE.matcher(name).matches())
-                .findFirst()
-                .ifPresent(name -> {
-                    throw CommandException.badInput(
-                            "\""
-                                    + name
-                                    + "\" is not a valid variable name: use a letter, then A-Z, 0-9 and _");
-                });
+        for (String name : settings.keySet()) {
+            if (!VARIABLE.matcher(name).matches()) {
+                throw CommandException.badInput(
+                        "\"%s\" is not a valid variable name: use a letter, then A-Z, 0-9 and _"
+                                .formatted(name));
+            }
+        }
         if (output.isPresent() && names.size() != 1) {
             throw CommandException.badInput("--output requires exactly one IMAGE");
         }
@@ -167,25 +142,23 @@ public final class ImageBuildCommand implements Callable<Integer> {
         }
     }
 
+    /** Refuses to replace an image in use: a crashed masternode must restart with the same code. */
     private void buildLocal(ImageReference name) {
-        requireUnused(name);
-        Image image = new ImageSource(context).build(name, settings);
-        context.terminal()
-                .print(
-                        "built "
-                                + name
-                                + (image.manifest().cached() ? "" : " (without a trained cache)"));
+        ImageSource images = new ImageSource(context);
+        List<String> users = images.usersOf(name);
+        if (!users.isEmpty()) {
+            throw CommandException.failed(
+                    "%s is in use by %s; build another tag, or take the network down first"
+                            .formatted(name, String.join(", ", users)));
+        }
+        boolean trained = images.build(name, settings).manifest().cached();
+        context.terminal().print("built " + name + (trained ? "" : " (without a trained cache)"));
     }
 
     private void buildArchive(ImageReference name, Path file) throws IOException {
         Path archive = new ImageArchives(context).build(name, settings, base);
         Files.copy(archive, file, StandardCopyOption.REPLACE_EXISTING);
         context.terminal().print("wrote " + name + " to " + file);
-    }
-
-    private void push(ImageReference name) throws IOException {
-        ContainerBuild.on(context).push(name, settings, base);
-        context.terminal().print("pushed " + name);
     }
 
     private Path defaultOutput(ImageReference name) {
@@ -196,17 +169,5 @@ public final class ImageBuildCommand implements Callable<Integer> {
                 .resolve(
                         ContainerBuild.isOperator(name) ? "operator/controller" : "node-image/node")
                 .resolve("target/jib-image.tar");
-    }
-
-    /** Refuses to replace an image in use: a crashed masternode must restart with the same code. */
-    private void requireUnused(ImageReference name) {
-        List<String> users = new ImageSource(context).usersOf(name);
-        if (!users.isEmpty()) {
-            throw CommandException.failed(
-                    name
-                            + " is in use by "
-                            + String.join(", ", users)
-                            + "; build another tag, or take the network down first");
-        }
     }
 }

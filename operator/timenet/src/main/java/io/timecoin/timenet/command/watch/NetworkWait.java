@@ -11,7 +11,6 @@ import io.timecoin.timenet.output.FirstStartNotice;
 import io.timecoin.timenet.output.Progress;
 import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -68,7 +67,7 @@ public final class NetworkWait {
         Runtime.getRuntime().addShutdownHook(interrupted);
         Outcome outcome;
         try {
-            outcome = pollUntilDone(limit);
+            outcome = pollUntilDone(limit, notice);
         } finally {
             Runtime.getRuntime().removeShutdownHook(interrupted);
             progress.clear();
@@ -85,12 +84,6 @@ public final class NetworkWait {
                             ExitCode.SUPERSEDED,
                             "another change superseded this one: the image of %s is now %s; timenet status --watch%s shows it"
                                     .formatted(network.name(), other.image(), network.arguments()));
-            case Outcome.TimedOut late ->
-                    throw new CommandException(
-                            ExitCode.TIMED_OUT,
-                            "not done after %d s; %s. Waiting for %s"
-                                    .formatted(
-                                            late.after().toSeconds(), notice, late.waitingFor()));
         }
     }
 
@@ -120,29 +113,28 @@ public final class NetworkWait {
         context.terminal().print(network.hint());
     }
 
-    private Outcome pollUntilDone(WaitLimit limit) throws InterruptedException {
+    private Outcome pollUntilDone(WaitLimit limit, String notice) throws InterruptedException {
         Instant end = since.plus(limit.time());
         while (true) {
             TimeNetwork desired = network.desired();
             TimeNetworkStatus status = network.status();
             showEvents(status);
             boolean current = network.isObservedSince(since);
-            Optional<Outcome> outcome =
-                    condition
-                            .superseded(desired)
-                            .or(() ->
-                                    current
-                                            ? condition.reached(
-                                                    desired, status, network.hasNoStoppedNodes())
-                                            : Optional.empty());
+            Optional<Outcome> outcome = condition.superseded(desired);
+            if (outcome.isEmpty() && current) {
+                outcome = condition.reached(desired, status, network.hasNoStoppedNodes());
+            }
             if (outcome.isPresent()) {
                 showLastEvents(status);
                 return outcome.get();
             }
             end = limit.extendDeadline(end, status);
             if (context.clock().instant().isAfter(end)) {
-                return new Outcome.TimedOut(
-                        Duration.between(since, end), StatusLines.waitingFor(status));
+                long seconds = Duration.between(since, end).toSeconds();
+                throw new CommandException(
+                        ExitCode.TIMED_OUT,
+                        "not done after %d s; %s. Waiting for %s"
+                                .formatted(seconds, notice, StatusLines.waitingFor(status)));
             }
             Optional<String> unmanaged = network.unmanagedReason();
             if (unmanaged.isPresent()) {

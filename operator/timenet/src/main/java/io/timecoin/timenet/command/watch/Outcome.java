@@ -1,7 +1,5 @@
 package io.timecoin.timenet.command.watch;
 
-import java.time.Duration;
-
 /** The result of waiting for a change to a network. */
 sealed interface Outcome {
     /** The network has reached the requested state. */
@@ -19,7 +17,4 @@ sealed interface Outcome {
 
     /** A later change replaced this one; the spec now names this image. */
     record Superseded(String image) implements Outcome {}
-
-    /** The timeout expired before the change completed. */
-    record TimedOut(Duration after, String waitingFor) implements Outcome {}
 }
