@@ -18,8 +18,6 @@ import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.RowNumbers;
-
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -201,10 +199,5 @@ public final class JournalWriter {
             new JournalWriter(journal, pages, rows, writes, 0).evictAll();
             writes.deleteRange(Column.JOURNAL, StoreCodec.key(0), StoreCodec.key(Long.MAX_VALUE));
         });
-    }
-
-    /** See {@link #empty(Database)}. */
-    public static void empty(Path directory, Database database) {
-        empty(database);
     }
 }

@@ -9,7 +9,6 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.error.StoreException;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -123,7 +122,7 @@ public final class StoreFiles {
      * @param forget treat an unreadable signing state as empty
      * @throws StoreException if the signing state is unreadable, or there is no database
      */
-    public static List<SigningState> readSigningState(Path directory, boolean forget) {
+    private static List<SigningState> readSigningState(Path directory, boolean forget) {
         Path place = directory.resolve(DATABASE);
         if (!Files.exists(place)) {
             throw StoreException.noStore(directory);
@@ -158,7 +157,7 @@ public final class StoreFiles {
     }
 
     /** Renames the database to an unused name in the same directory. */
-    public static Path setAside(Path directory) {
+    private static Path setAside(Path directory) {
         int number = 1;
         while (Files.exists(directory.resolve(ASIDE + number))) {
             number++;

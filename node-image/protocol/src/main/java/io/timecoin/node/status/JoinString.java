@@ -21,22 +21,6 @@ public final class JoinString {
      * @param height of a recent block
      * @param hash of that block
      * @param addresses of nodes, each {@code host:port}
-     */
-    public static String of(
-            String network, String genesisHash, long height, String hash, List<String> addresses) {
-        return PREFIX
-                + String.join(
-                        "/",
-                        network.toLowerCase(Locale.ROOT),
-                        genesisHash,
-                        Long.toString(height),
-                        hash,
-                        String.join(",", addresses).replaceAll("[\\[\\]]", ""));
-    }
-
-    /**
-     * Formats a join string for a chain that may have been recovered.
-     *
      * @param recoveries IDs of the chain's recoveries, which a joining node accepts
      */
     public static String of(
@@ -46,7 +30,15 @@ public final class JoinString {
             String hash,
             List<String> addresses,
             List<String> recoveries) {
-        String chain = of(network, genesisHash, height, hash, addresses);
+        String chain =
+                PREFIX
+                        + String.join(
+                                "/",
+                                network.toLowerCase(Locale.ROOT),
+                                genesisHash,
+                                Long.toString(height),
+                                hash,
+                                String.join(",", addresses).replaceAll("[\\[\\]]", ""));
         return recoveries.isEmpty() ? chain : chain + RECOVERED + String.join(",", recoveries);
     }
 }
