@@ -22,12 +22,10 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.evidence.Evidence;
 import io.timecoin.node.masternode.Motion;
 import io.timecoin.node.shutdown.ShutdownReason;
-
+import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-
-import java.time.InstantSource;
 
 /**
  * Turns the core's reports into log lines, with height, round, peer and hash as fields. Log collectors match the

@@ -11,15 +11,13 @@ import io.timecoin.node.peers.api.PeerReport.HandshakeFailed;
 import io.timecoin.node.peers.api.PeerReport.LineRefused;
 import io.timecoin.node.peers.api.PeerReport.PeerLost;
 import io.timecoin.node.peers.api.PeerReport.PongMissed;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
-
 import java.time.InstantSource;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Logs peer events. Those that any remote host can trigger are rate-limited per kind by {@link LogRateLimiter}. */
 final class PeerLog {

@@ -2,12 +2,10 @@ package io.timecoin.node.net;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.DecoderException;
-
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.Objects;
-
 import javax.net.ssl.SSLException;
 
 /** Converts socket exceptions to short messages. */

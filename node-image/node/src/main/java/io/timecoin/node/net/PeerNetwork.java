@@ -20,7 +20,6 @@ import io.timecoin.node.wire.Encoding;
 import io.timecoin.node.wire.ExtensionMessage;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.codec.MessageCodec;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

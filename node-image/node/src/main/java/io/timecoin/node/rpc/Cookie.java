@@ -2,7 +2,6 @@ package io.timecoin.node.rpc;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.rpc.http.BearerToken;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.timecoin.node.rpc;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.api.OpenRpc;
 import io.timecoin.node.finality.Finality;
@@ -15,7 +14,6 @@ import io.timecoin.node.rpc.methods.NodeQuery.Finalization;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
-
 import java.util.List;
 import java.util.Map;
 

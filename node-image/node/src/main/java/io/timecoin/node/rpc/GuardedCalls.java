@@ -1,7 +1,6 @@
 package io.timecoin.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.http.Payload;
 import io.timecoin.node.rpc.jsonrpc.CallException;
@@ -10,7 +9,6 @@ import io.timecoin.node.rpc.jsonrpc.JsonRpc.Invoker;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
-
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 

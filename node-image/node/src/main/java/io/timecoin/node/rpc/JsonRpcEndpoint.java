@@ -15,7 +15,6 @@ import io.timecoin.node.rpc.jsonrpc.JsonRpc.Invoker;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.methods.Methods;
 import io.timecoin.node.rpc.methods.NodeQuery;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

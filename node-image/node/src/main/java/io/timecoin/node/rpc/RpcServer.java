@@ -10,7 +10,6 @@ import io.timecoin.node.rpc.http.Router;
 import io.timecoin.node.rpc.http.SocketRoute;
 import io.timecoin.node.rpc.methods.NodeQuery;
 import io.timecoin.node.rpc.tls.ServerCertificate;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Starts the server of a node's RPC port: {@code /status}, {@code /health}, {@code /metrics} and JSON-RPC (api.md, Status). */
+/** Starts a node's RPC server: {@code /status}, {@code /health}, {@code /metrics} and JSON-RPC (api.md, Status). */
 public final class RpcServer {
     private RpcServer() {}
 

@@ -3,7 +3,6 @@ package io.timecoin.node.rpc;
 import io.timecoin.node.rpc.http.AccessControl;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.tls.ServerCertificate;
-
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;

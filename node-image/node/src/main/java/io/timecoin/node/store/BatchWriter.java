@@ -21,7 +21,6 @@ import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.BlockHashIndex;
 import io.timecoin.node.store.table.ReportedPaymentTable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -23,7 +23,6 @@ import io.timecoin.node.store.table.BlockHashIndex;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.sync.BlockSource;
 import io.timecoin.node.sync.Checkpoint;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

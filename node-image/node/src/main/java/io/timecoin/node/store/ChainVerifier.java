@@ -8,7 +8,6 @@ import io.timecoin.node.crypto.SignatureVerifier;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.sync.Checkpoint;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -13,7 +13,6 @@ import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowWriter;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -15,7 +15,6 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;

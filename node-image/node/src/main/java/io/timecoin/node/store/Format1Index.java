@@ -12,7 +12,6 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -12,7 +12,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

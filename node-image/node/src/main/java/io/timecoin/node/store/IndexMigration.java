@@ -17,7 +17,6 @@ import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.RowNumbers;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -28,7 +28,6 @@ import io.timecoin.node.store.query.TransactionLocation;
 import io.timecoin.node.store.query.UtxoSetSummary;
 import io.timecoin.node.store.table.CertificatePageTable;
 import io.timecoin.node.store.table.ReportedPaymentTable;
-
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;

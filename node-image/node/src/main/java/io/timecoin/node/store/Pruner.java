@@ -9,7 +9,6 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.RowNumbers;
-
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

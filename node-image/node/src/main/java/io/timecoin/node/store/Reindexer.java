@@ -17,7 +17,6 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.table.BlockHashIndex;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

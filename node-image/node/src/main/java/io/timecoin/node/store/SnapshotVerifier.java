@@ -11,7 +11,6 @@ import io.timecoin.node.store.codec.SnapshotFile;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.sync.Checkpoint;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,6 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.table.CertificatePageTable;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

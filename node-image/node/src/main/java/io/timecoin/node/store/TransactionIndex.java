@@ -10,7 +10,6 @@ import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
 import io.timecoin.node.store.query.TransactionLocation;
-
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -6,12 +6,10 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.peers.api.ConnectionId;
 import io.timecoin.node.peers.api.PeerReport;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class NodeLogTest {
     private static final Instant NOW = Instant.parse("2026-11-20T10:00:00Z");

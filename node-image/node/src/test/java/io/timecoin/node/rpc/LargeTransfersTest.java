@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-
 import io.timecoin.api.NodeAccess;
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
@@ -19,10 +18,6 @@ import io.timecoin.node.chain.TxInput;
 import io.timecoin.node.chain.TxOutput;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The largest payment and the largest block of the protocol fit the default limits. */
 class LargeTransfersTest extends ServedNode {

@@ -1,11 +1,9 @@
 package io.timecoin.node.rpc;
 
 import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.UtxoState;
 import io.timecoin.node.core.event.NodeReport;
@@ -17,10 +15,6 @@ import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Every released route answers with the fields that it had; new ones may stand beside. */
 class ReleasedAnswersTest extends ServedNode {

@@ -1,18 +1,14 @@
 package io.timecoin.node.rpc;
 
 import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
 import io.timecoin.node.rpc.methods.Methods;
-
-import org.junit.jupiter.api.Tag;
-
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 
 @Tag("fuzz")
 class RpcFuzzTest {

@@ -3,7 +3,6 @@ package io.timecoin.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.timecoin.node.rpc.feed.NoticeFeed;
@@ -12,10 +11,6 @@ import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.rpc.http.Json;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +26,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 
 /** A server of a node that answers what a test says, and a client of it that can read its cookie. */
 abstract class ServedNode {

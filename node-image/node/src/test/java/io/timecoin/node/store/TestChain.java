@@ -37,7 +37,6 @@ import io.timecoin.node.masternode.MemberSet;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.masternode.MembershipRecord;
 import io.timecoin.node.sync.Checkpoint;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

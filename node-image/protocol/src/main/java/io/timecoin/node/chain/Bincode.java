@@ -2,7 +2,6 @@ package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-
 import java.util.List;
 
 /**

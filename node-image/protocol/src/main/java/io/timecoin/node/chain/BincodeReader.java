@@ -4,7 +4,6 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,6 @@
 package io.timecoin.node.chain;
 
 import io.timecoin.node.crypto.Bytes;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;

@@ -5,7 +5,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.KeyStream;
 import io.timecoin.node.crypto.PerThread;
 import io.timecoin.node.crypto.Sha256;
-
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;

@@ -5,7 +5,6 @@ import io.timecoin.node.chain.BincodeWriter;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.PublicKey;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -8,18 +8,16 @@ import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.backup.Archive;
 import io.timecoin.node.store.backup.Backup;
-
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.DoubleConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.DoubleConsumer;
 
 /** Base class of the commands that work on the data directory named by the configuration. */
 public abstract class DataCommand implements Callable<Integer> {

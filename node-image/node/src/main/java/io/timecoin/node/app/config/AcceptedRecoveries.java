@@ -2,15 +2,13 @@ package io.timecoin.node.app.config;
 
 import io.timecoin.node.certificate.commit.RecoveryId;
 import io.timecoin.node.settings.RecoveryList;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Tracks the recoveries that the node's owner accepts: from the setting and from a file beside the peers file. */
 public final class AcceptedRecoveries {

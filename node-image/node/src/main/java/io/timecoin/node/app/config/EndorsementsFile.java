@@ -1,9 +1,7 @@
 package io.timecoin.node.app.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.crypto.NodeId;
-
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,6 @@
 package io.timecoin.node.app.config;
 
 import io.timecoin.node.peers.api.ConfiguredPeer;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -4,10 +4,6 @@ import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.rpc.http.ClientAccess;
 import io.timecoin.node.rpc.tls.ServerCertificate;
 import io.timecoin.node.store.error.FileErrors;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Holds the RPC port's client tokens and TLS certificate, and reloads them when their files change. */
 public final class RpcCredentials {

@@ -6,7 +6,6 @@ import io.timecoin.node.crypto.Signer;
 import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.store.error.FileErrors;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.timecoin.node.app.config;
 
 import io.timecoin.node.store.error.FileErrors;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

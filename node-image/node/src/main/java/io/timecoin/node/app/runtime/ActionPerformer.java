@@ -5,7 +5,6 @@ import io.timecoin.node.core.event.NodeReport;
 import io.timecoin.node.log.NodeLog;
 import io.timecoin.node.metrics.NodeMetrics;
 import io.timecoin.node.rpc.NotificationPublisher;
-
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,13 +1,11 @@
 package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.app.config.ConfigException;
-
-import org.slf4j.Logger;
-
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
 
 /** Polls the files that may change while the node runs, so that a change needs no restart. */
 final class FileWatcher {

@@ -16,12 +16,10 @@ import io.timecoin.node.rpc.RpcServer;
 import io.timecoin.node.rpc.http.HttpServer;
 import io.timecoin.node.store.error.FileErrors;
 import io.timecoin.node.wire.Capability;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Fetches the genesis from peers before the first start of a node that knows only its hash. */
 public final class GenesisBootstrap {

@@ -44,10 +44,6 @@ import io.timecoin.node.store.StoredState;
 import io.timecoin.node.store.error.StoreException;
 import io.timecoin.node.sync.SyncSettings;
 import io.timecoin.node.wire.Capability;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -57,6 +53,8 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Wires together a running node: the store, peer sockets, the RPC server and the state machine. */
 public final class Node implements AutoCloseable {

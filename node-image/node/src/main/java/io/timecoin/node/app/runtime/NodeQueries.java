@@ -25,7 +25,6 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.store.query.LedgerIndex;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

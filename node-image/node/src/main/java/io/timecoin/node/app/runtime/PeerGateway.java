@@ -16,13 +16,11 @@ import io.timecoin.node.peers.api.PeerEvent;
 import io.timecoin.node.wire.LineFault;
 import io.timecoin.node.wire.Message;
 import io.timecoin.node.wire.codec.MessageCodec;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects the peer sockets to the event loop: queues their events in its inbox, pauses reads when the inbox fills up,

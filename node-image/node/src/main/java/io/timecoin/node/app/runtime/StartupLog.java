@@ -1,20 +1,17 @@
 package io.timecoin.node.app.runtime;
 
 import ch.qos.logback.classic.Level;
-
 import io.timecoin.node.app.config.ListenAddress;
 import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.config.NodeSetup;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.log.LogConfigurator;
 import io.timecoin.node.masternode.Membership;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes the startup log lines: the node's identity, its addresses, and warnings about its setup. */
 public final class StartupLog {

@@ -7,7 +7,6 @@ import io.timecoin.node.finality.api.FinalityNotice;
 import io.timecoin.node.finality.api.SubmissionOutcome;
 import io.timecoin.node.rpc.methods.NodeQuery;
 import io.timecoin.node.rpc.methods.NodeUnavailableException;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

@@ -2,7 +2,6 @@ package io.timecoin.node.rpc.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.timecoin.node.rpc.http.Route.Audience;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -14,7 +14,6 @@ import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.flow.FlowControlHandler;
 import io.timecoin.node.net.Transport;
 import io.timecoin.node.rpc.tls.ServerCertificate;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -8,7 +8,6 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.timecoin.node.crypto.Bytes;
-
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.util.HashMap;

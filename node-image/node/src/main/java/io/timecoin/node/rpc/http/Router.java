@@ -1,12 +1,11 @@
 package io.timecoin.node.rpc.http;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Routes requests, authorizes them, and converts failures to error responses. */
 public final class Router {

@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.node.rpc.http.Json;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-
 import io.timecoin.api.Amounts;
 import io.timecoin.node.chain.Fees;
 import io.timecoin.node.chain.OutPoint;
@@ -17,7 +16,6 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.store.query.TransactionLocation;
-
 import java.util.List;
 import java.util.Optional;
 

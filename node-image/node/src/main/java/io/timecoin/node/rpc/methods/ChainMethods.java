@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-
 import io.timecoin.node.certificate.commit.CommitCertificate;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Block;
@@ -19,7 +18,6 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,10 +3,8 @@ package io.timecoin.node.rpc.methods;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-
 import io.timecoin.api.OpenRpc;
 import io.timecoin.node.rpc.jsonrpc.Method;
-
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

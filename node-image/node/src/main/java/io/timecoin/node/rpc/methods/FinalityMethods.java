@@ -2,7 +2,6 @@ package io.timecoin.node.rpc.methods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.node.certificate.finality.FinalityCertificate;
 import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.crypto.Hash;
@@ -11,7 +10,6 @@ import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
-
 import java.util.List;
 
 /** Implements the methods for finality certificates and UTXO states. */

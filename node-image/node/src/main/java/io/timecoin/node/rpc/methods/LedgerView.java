@@ -11,7 +11,6 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.MembershipRecord;
-
 import java.util.Optional;
 import java.util.stream.Stream;
 

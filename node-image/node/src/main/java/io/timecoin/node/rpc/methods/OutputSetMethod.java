@@ -1,14 +1,12 @@
 package io.timecoin.node.rpc.methods;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.api.Amounts;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.jsonrpc.CallException;
 import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.store.query.UtxoSetSummary;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

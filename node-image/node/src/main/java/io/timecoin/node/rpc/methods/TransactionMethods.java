@@ -2,7 +2,6 @@ package io.timecoin.node.rpc.methods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.PendingView;
@@ -11,7 +10,6 @@ import io.timecoin.node.rpc.jsonrpc.ErrorCode;
 import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.query.TransactionLocation;
-
 import java.util.List;
 import java.util.Optional;
 

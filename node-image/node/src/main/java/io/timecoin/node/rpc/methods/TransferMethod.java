@@ -3,7 +3,6 @@ package io.timecoin.node.rpc.methods;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.api.Amounts;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.chain.OutPoint;
@@ -18,7 +17,6 @@ import io.timecoin.node.rpc.jsonrpc.Method;
 import io.timecoin.node.rpc.jsonrpc.Parameters;
 import io.timecoin.node.store.query.LedgerIndex;
 import io.timecoin.node.store.query.TransactionLocation;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.LedgerStore;
 import io.timecoin.node.store.codec.LedgerCodec;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

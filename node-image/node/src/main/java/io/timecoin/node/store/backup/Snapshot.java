@@ -22,7 +22,6 @@ import io.timecoin.node.store.codec.SnapshotFile;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.DirectoryLock;
 import io.timecoin.node.store.error.StoreException;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,6 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -8,7 +8,6 @@ import io.timecoin.node.chain.OutPoint;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
-
 import java.util.List;
 
 /**

@@ -11,7 +11,6 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.finality.api.OutputLock;
 import io.timecoin.node.store.query.TransactionLocation;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -3,7 +3,6 @@ package io.timecoin.node.store.codec;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Sha256;
 import io.timecoin.node.store.error.StoreException;
-
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

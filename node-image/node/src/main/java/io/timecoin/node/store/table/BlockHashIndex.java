@@ -8,7 +8,6 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowWriter;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -7,7 +7,6 @@ import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -11,7 +11,6 @@ import io.timecoin.node.store.codec.LedgerCodec;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.RowReader;
 import io.timecoin.node.store.db.RowWriter;
-
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -6,14 +6,12 @@ import io.timecoin.node.app.Main;
 import io.timecoin.node.app.runtime.TestNode;
 import io.timecoin.node.store.StoreSummary;
 import io.timecoin.node.store.backup.Archive;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ArchiveAtGenesisTest {
     @Test

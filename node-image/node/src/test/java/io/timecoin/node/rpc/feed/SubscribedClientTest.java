@@ -1,24 +1,20 @@
 package io.timecoin.node.rpc.feed;
 
 import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SubscribedClientTest {
     private final AtomicInteger wakes = new AtomicInteger();

@@ -3,10 +3,6 @@ package io.timecoin.node.rpc.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.rpc.http.Route.Endpoint;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +14,8 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** What clients get that speak HTTP oddly, slowly or not at all. */
 class HttpServerTest {

@@ -1,20 +1,16 @@
 package io.timecoin.node.rpc.methods;
 
 import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.rpc.FakeMoney;
 import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class CoinMethodsTest {
     private final FakeNode node = new FakeNode();

@@ -1,7 +1,6 @@
 package io.timecoin.node.rpc.methods;
 
 import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +10,6 @@ import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
-
 import io.timecoin.api.ApiMethod;
 import io.timecoin.api.OpenRpc;
 import io.timecoin.node.rpc.FakeNode;
@@ -22,13 +20,11 @@ import io.timecoin.node.rpc.http.Json;
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
 import io.timecoin.node.rpc.jsonrpc.Method;
-
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import java.util.List;
-import java.util.stream.Stream;
 
 /** The document says what the methods do: none is missing, none is too many, and every answer has its schema. */
 class OpenRpcTest {

@@ -1,14 +1,11 @@
 package io.timecoin.node.rpc.methods;
 
 import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.node.rpc.FakeNode;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
-
 import org.junit.jupiter.api.Test;
 
 class OutputSetMethodTest {

@@ -1,11 +1,9 @@
 package io.timecoin.node.rpc.methods;
 
 import static io.timecoin.node.rpc.jsonrpc.Invokers.DIRECT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.timecoin.api.OpenRpc;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.NetworkType;
@@ -19,13 +17,11 @@ import io.timecoin.node.rpc.feed.SubscribedClient;
 import io.timecoin.node.rpc.http.HttpLimits;
 import io.timecoin.node.rpc.http.MemoryBudget;
 import io.timecoin.node.rpc.jsonrpc.JsonRpc;
-
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** No parameter of the OpenRPC document is accepted and then ignored. */
 class ParameterEffectTest {

@@ -17,10 +17,6 @@ import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
 import io.timecoin.node.store.error.StoreException;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +25,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A chain on which a second masternode has joined with block 2. */
 class ChangingMasternodesTest {

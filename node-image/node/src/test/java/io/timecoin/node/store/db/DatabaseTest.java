@@ -8,19 +8,17 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.store.codec.StoreCodec;
 import io.timecoin.node.store.error.DiskProbe;
 import io.timecoin.node.store.error.StoreException;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 class DatabaseTest {
     private static final Bytes KEY = Bytes.utf8("key");

@@ -14,14 +14,12 @@ import io.timecoin.node.store.TestChain;
 import io.timecoin.node.store.backup.Backup;
 import io.timecoin.node.store.backup.Snapshot;
 import io.timecoin.node.store.codec.StoreCodec;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The store of a closed chain that was recovered, and its copies. */
 class RecoveredStoreTest {

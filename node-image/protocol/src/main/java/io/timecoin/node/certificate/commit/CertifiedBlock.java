@@ -3,7 +3,6 @@ package io.timecoin.node.certificate.commit;
 import io.timecoin.node.chain.Block;
 import io.timecoin.node.chain.ChainState;
 import io.timecoin.node.chain.Genesis;
-
 import java.util.List;
 
 /** A committed block with its commit certificate. The genesis block's certificate has no signatures. */

@@ -5,7 +5,6 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.crypto.SignatureVerifier;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

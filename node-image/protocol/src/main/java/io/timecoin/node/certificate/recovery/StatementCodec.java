@@ -11,7 +11,6 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.masternode.MembershipCodec;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
