@@ -1,11 +1,8 @@
 package io.timecoin.operator.controller;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
-import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RepairStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Applier;
@@ -19,7 +16,6 @@ import io.timecoin.operator.controller.jobs.BackupRestore;
 import io.timecoin.operator.controller.jobs.Repair;
 import io.timecoin.operator.controller.membership.Registrations;
 import io.timecoin.operator.controller.observe.ClusterView;
-import io.timecoin.operator.controller.resources.Services;
 import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.controller.status.IncidentStatus;
 import io.timecoin.operator.controller.status.ObservedStatus;
@@ -37,47 +33,20 @@ import io.timecoin.operator.rollout.network.Observation;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
-import io.timecoin.operator.rollout.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs one reconcile of one network. <ol>
- * <li>Apply the reclaim policy. A spec with an unreadable field stops here.
- * <li>Create the keys and genesis of a new network, or verify those of an existing one.
- * <li>Apply the supporting objects, store the desired revision, and restore a new network's backup, if any.
- * <li>Observe the masternodes, and let the rollout core decide.
- * <li>Store the status with the decision. Only if that write does not conflict, emit events and act.
- * <li>Revert drift.
- * </ol>
+ * Runs one reconcile of one network: prepare, observe, decide, store, act. It acts only if the status with the
+ * decision was stored without a conflict.
  *
  * <p>If a step fails, the masternodes are still observed, so status and metrics never show stale health.
  *
  * <p>No essential state is held in memory and no step waits, so the next reconcile resumes after a crash at any point.
  */
 final class Reconciliation {
-    /** Requeue delay after an incident, which needs manual action. */
-    static final Duration INCIDENT_REQUEUE = Duration.ofSeconds(10);
-
-    /**
-     * An idle network's nodes are polled once per this many blocks; changes to Kubernetes objects trigger a reconcile
-     * through watches.
-     */
-    private static final int IDLE_REQUEUE_BLOCKS = 5;
-
-    private static final Duration MIN_IDLE_REQUEUE = Duration.ofSeconds(5);
-    private static final Duration MAX_IDLE_REQUEUE = Duration.ofSeconds(15);
-
-    /** Requeue delay during a restore; Jobs are not watched. */
-    private static final Duration RESTORE_REQUEUE = Duration.ofSeconds(2);
-
-    /** Shortest requeue delay, which lets the informer caches catch up with the last write. */
-    private static final Duration IMMEDIATE_REQUEUE = Duration.ofMillis(50);
-
     private final TimeNetwork network;
     private final Optional<String> specProblem;
     private final OperatorContext operator;
@@ -85,7 +54,6 @@ final class Reconciliation {
     private final KubernetesClient client;
     private final Applier applier;
     private final StatusWriter status;
-    private final EventRecorder events;
     private final Identities identities;
     private final Revisions revisions;
     private final StorageClasses classes;
@@ -103,7 +71,6 @@ final class Reconciliation {
         this.client = context.getClient();
         this.applier = new Applier(client, network, operator.caches().settled());
         this.status = new StatusWriter(network, context);
-        this.events = new EventRecorder(client, network);
         Caches caches = operator.caches();
         KeySecrets keys = new KeySecrets(network, cluster, applier, caches.keys());
         this.identities = new Identities(network, cluster, applier, keys, caches.geneses());
@@ -111,7 +78,8 @@ final class Reconciliation {
         this.classes = new StorageClasses(client);
         this.checkpoint = new RolloutCheckpoint(network, cluster, applier);
         this.retention = new Retention(reading, cluster, client);
-        this.reports = new StatusPublisher(network, status, events, operator);
+        this.reports =
+                new StatusPublisher(network, status, new EventRecorder(client, network), operator);
     }
 
     /** Runs the reconcile and returns the requeue delay. */
@@ -120,7 +88,7 @@ final class Reconciliation {
             return reconcile();
         } catch (IncidentException e) {
             reports.report(e.incident(), observedStatus());
-            return INCIDENT_REQUEUE;
+            return RequeueDelays.INCIDENT;
         } catch (RuntimeException e) {
             try {
                 publishObservedStatus();
@@ -132,27 +100,62 @@ final class Reconciliation {
     }
 
     private Duration reconcile() throws IncidentException {
+        if (!preflight()) {
+            return RequeueDelays.IMMEDIATE;
+        }
+        Optional<BackupRestore> restore = BackupRestore.of(network, cluster, applier);
+        NetworkMembers identity = prepare(restore);
+        if (restore.isPresent() && advanceRestore(restore.get(), identity)) {
+            return RequeueDelays.RESTORE;
+        }
+        List<ConditionResult> auxiliary = auxiliary().reconcile(identity, revisions, classes);
+        fetchJoinedGenesis(identity);
+
+        Observation observed = observe(identity);
+        Instant now = operator.clock().instant();
+        TimeNetwork resolved = JoinedChain.resolve(network, identity::genesis);
+        Decision decision = Rollout.decide(resolved, observed, status.stored(), now);
+        TimeNetworkStatus next =
+                reconcileRepair(reports.withConditions(decision.status(), auxiliary, now));
+
+        hasObserved = true;
+        if (!reports.store(decision, next, auxiliary, now)) {
+            return RequeueDelays.IMMEDIATE;
+        }
+        checkpoint.save(next);
+
+        act(decision, next, identity);
+        return reports.clearIncident(next)
+                ? RequeueDelays.after(
+                        decision, resolved.getSpec().chain().blockInterval().duration())
+                : RequeueDelays.IMMEDIATE;
+    }
+
+    /**
+     * Applies the reclaim policy, executes a console request, and recovers a lost status.
+     *
+     * @return false if the cached objects are out of date, so the reconcile must start again
+     */
+    private boolean preflight() throws IncidentException {
         boolean isViewStale = retention.releaseIdentity();
         retention.applyToVolumes();
         if (specProblem.isPresent()) {
             throw new IncidentException(ConditionReason.SPEC_UNREADABLE, specProblem.get());
         }
-        if (isViewStale) {
-            return IMMEDIATE_REQUEUE;
+        if (isViewStale
+                || new ConsoleRequests(network, cluster, client)
+                        .processPending(operator.clock().instant())) {
+            return false;
         }
-        if (new ConsoleRequests(network, cluster, client)
-                .processPending(operator.clock().instant())) {
-            return IMMEDIATE_REQUEUE;
-        }
-        handleNamespaceDeletion();
-        awaitPredecessor();
+        new DeletionChecks(network, cluster, applier).run();
         Optional<TimeNetworkStatus> recovered = checkpoint.recover(status.stored());
-        if (recovered.isPresent() && !status.store(recovered.get())) {
-            return IMMEDIATE_REQUEUE;
-        }
-        Optional<BackupRestore> restoration = BackupRestore.of(network, cluster, applier);
-        if (restoration.isPresent()) {
-            restoration.get().requireGenesis();
+        return recovered.isEmpty() || status.store(recovered.get());
+    }
+
+    /** Creates or verifies what masternodes need to start: keys, genesis, supporting objects and the desired revision. */
+    private NetworkMembers prepare(Optional<BackupRestore> restore) throws IncidentException {
+        if (restore.isPresent()) {
+            restore.get().requireGenesis();
         }
         NetworkMembers identity = identities.ensure();
         SupportingObjects supporting =
@@ -160,16 +163,57 @@ final class Reconciliation {
         supporting.apply(identity);
         supporting.applyMonitor(client);
         revisions.repair(status.stored());
+        statefulSets(identity).storeDesiredRevision();
+        return identity;
+    }
+
+    /** Advances the restore and publishes its progress. Returns whether the masternodes must still wait for it. */
+    private boolean advanceRestore(BackupRestore restore, NetworkMembers identity)
+            throws IncidentException {
+        Optional<String> progress =
+                restore.reconcile(statefulSets(identity).planned(), operator.ownImage().get());
+        progress.ifPresent(reports::reportRestore);
+        return progress.isPresent();
+    }
+
+    private void fetchJoinedGenesis(NetworkMembers identity) throws IncidentException {
+        if (network.getSpec().chain().join() != null && identity.genesis().isEmpty()) {
+            new JoinedGenesisFetcher(network, applier)
+                    .fetchAndStore(identity.chain(), operator.observer().running(network, cluster));
+        }
+    }
+
+    private Observation observe(NetworkMembers identity) {
+        return operator.observer()
+                .observe(
+                        network,
+                        identity.all(),
+                        registrations(identity).enrolment(),
+                        statefulSets(identity).equivalentRevisions(),
+                        cluster);
+    }
+
+    /** Advances a requested repair Job, and adds its state to the status. */
+    private TimeNetworkStatus reconcileRepair(TimeNetworkStatus decided) throws IncidentException {
+        Optional<RepairStatus> repair =
+                new Repair(network, cluster, applier).reconcile(status.stored(), decided);
+        return decided.toBuilder().repair(repair.orElse(null)).build();
+    }
+
+    /** Executes the actions, and reverts drift unless they have left the cached workloads out of date. */
+    private void act(Decision decision, TimeNetworkStatus next, NetworkMembers identity)
+            throws IncidentException {
         StatefulSetManager sets = statefulSets(identity);
-        sets.storeDesiredRevision();
-        Optional<String> restoring =
-                restoration.isPresent()
-                        ? restoration.get().reconcile(sets.planned(), operator.ownImage().get())
-                        : Optional.empty();
-        return restoring.isPresent()
-                ? awaitRestore(restoring.get())
-                : reconcileMasternodes(
-                        identity, sets, auxiliary().reconcile(identity, revisions, classes));
+        ActionExecutor executor =
+                new ActionExecutor(
+                        network, cluster, applier, sets, registrations(identity), operator);
+        for (Action action : decision.actions()) {
+            executor.act(action);
+        }
+        if (decision.actions().stream().noneMatch(ActionExecutor::changesWorkloads)) {
+            sets.repair(next);
+            revisions.removeUnused(next);
+        }
     }
 
     private StatefulSetManager statefulSets(NetworkMembers identity) {
@@ -198,155 +242,6 @@ final class Reconciliation {
                 operator.caches().leases());
     }
 
-    private Observation observe(NetworkMembers identity) {
-        return operator.observer()
-                .observe(
-                        network,
-                        identity.all(),
-                        registrations(identity).enrolment(),
-                        statefulSets(identity).equivalentRevisions(),
-                        cluster);
-    }
-
-    private Duration awaitRestore(String work) {
-        Long generation = network.getMetadata().getGeneration();
-        Condition waits =
-                ConditionResult.no(ConditionType.READY, ConditionReason.RESTORING, work)
-                        .condition(status.stored(), generation, operator.clock().instant());
-        TimeNetworkStatus next =
-                TimeNetworkStatus.builder()
-                        .observedGeneration(generation)
-                        .phase(Phase.PENDING)
-                        .conditions(List.of(waits))
-                        .build();
-        reports.publish(next);
-        return RESTORE_REQUEUE;
-    }
-
-    private Duration reconcileMasternodes(
-            NetworkMembers identity, StatefulSetManager sets, List<ConditionResult> findings)
-            throws IncidentException {
-        if (network.getSpec().chain().join() != null && identity.genesis().isEmpty()) {
-            new JoinedGenesisFetcher(network, applier)
-                    .fetchAndStore(identity.chain(), operator.observer().running(network, cluster));
-        }
-        Observation observed = observe(identity);
-        Instant now = operator.clock().instant();
-        TimeNetworkStatus previous = status.stored();
-        TimeNetwork decided = resolvedNetwork(identity);
-        Decision decision = Rollout.decide(decided, observed, previous, now);
-        Optional<RepairStatus> repair =
-                new Repair(network, cluster, applier).reconcile(previous, decision.status());
-        TimeNetworkStatus next =
-                withConditions(findings, decision.status(), now).toBuilder()
-                        .repair(repair.orElse(null))
-                        .build();
-        boolean hadIncident = IncidentStatus.hasIncident(previous);
-        TimeNetworkStatus shown =
-                hadIncident ? reports.withKstatus(IncidentStatus.carryOver(previous, next)) : next;
-        operator.metrics().export(network, shown);
-        hasObserved = true;
-        if (!store(decision, shown, now)) {
-            return IMMEDIATE_REQUEUE;
-        }
-        operator.metrics().record(network, previous, decision, now);
-        decision.events().forEach(event -> events.emit(event, now));
-        findings.stream()
-                .filter(AuxiliaryResources::needsManualAction)
-                .filter(result -> result.isNewIn(previous))
-                .forEach(
-                        result -> events.emit(result.reason().text(), result.message(), true, now));
-        checkpoint.save(next);
-        ActionExecutor actions =
-                new ActionExecutor(
-                        network, cluster, applier, sets, registrations(identity), operator);
-        for (Action action : decision.actions()) {
-            actions.act(action);
-        }
-        if (decision.actions().stream().noneMatch(ActionExecutor::changesWorkloads)) {
-            sets.repair(next);
-            revisions.removeUnused(decision.status());
-        }
-        return hadIncident && !status.store(next)
-                ? IMMEDIATE_REQUEUE
-                : requeueDelay(decision, decided);
-    }
-
-    /**
-     * Waits for the Pods of a deleted network of the same name. They exit once their peers' names stop resolving (see
-     * NetworkDeletionDetector in the node); if this network's names resolved, they would wait for each other.
-     */
-    private void awaitPredecessor() throws IncidentException {
-        List<Pod> pods = cluster.all(Pod.class);
-        if (!pods.isEmpty() && pods.stream().allMatch(this::belongsToPredecessor)) {
-            throw new IncidentException(
-                    ConditionReason.PREDECESSOR_GOING,
-                    "Pod %s belongs to the TimeNetwork %s that was deleted earlier: waiting for it to terminate"
-                            .formatted(
-                                    pods.getFirst().getMetadata().getName(),
-                                    network.getMetadata().getName()));
-        }
-    }
-
-    /**
-     * Deletes the peer Service if the namespace is terminating. Kubernetes deletes all else only after the Pods, and
-     * masternodes that still resolve their peers would wait for each other until their timeout.
-     */
-    private void handleNamespaceDeletion() throws IncidentException {
-        List<Pod> pods = cluster.all(Pod.class);
-        if (!pods.isEmpty()
-                && pods.stream().allMatch(Pod::isMarkedForDeletion)
-                && applier.isNamespaceTerminating()) {
-            cluster.find(Services.peers(network)).ifPresent(applier::delete);
-            throw new IncidentException(
-                    ConditionReason.NAMESPACE_GOING,
-                    "namespace %s is being deleted, and the network with it"
-                            .formatted(network.getMetadata().getNamespace()));
-        }
-    }
-
-    private boolean belongsToPredecessor(Pod pod) {
-        Instant created = Instant.parse(pod.getMetadata().getCreationTimestamp());
-        return pod.getMetadata().getDeletionTimestamp() != null
-                && created.isBefore(Instant.parse(network.getMetadata().getCreationTimestamp()));
-    }
-
-    /** Returns the network with the settings from a joined chain's genesis, once a node has supplied it. */
-    private TimeNetwork resolvedNetwork(NetworkMembers identity) {
-        return JoinedChain.resolve(network, identity::genesis);
-    }
-
-    private TimeNetworkStatus withConditions(
-            List<ConditionResult> findings, TimeNetworkStatus decided, Instant now) {
-        List<Condition> conditions = new ArrayList<>(decided.conditions());
-        Long generation = network.getMetadata().getGeneration();
-        findings.stream()
-                .map(result -> result.condition(status.stored(), generation, now))
-                .forEach(conditions::add);
-        return reports.withKstatus(decided.toBuilder().conditions(conditions).build());
-    }
-
-    private boolean store(Decision decision, TimeNetworkStatus next, Instant now) {
-        boolean skip = decision.isQuiet() && !StatusWriter.needsUpdate(status.stored(), next, now);
-        return skip || status.store(next);
-    }
-
-    private static Duration requeueDelay(Decision decision, TimeNetwork decided) {
-        Duration next = decision.recheckAfter();
-        if (decision.isQuiet() && StatusWriter.isSteady(decision.status())) {
-            Duration rest = idleRequeueDelay(decided.getSpec().chain().blockInterval().duration());
-            return next.compareTo(rest) < 0 ? rest : next;
-        }
-        return next.compareTo(IMMEDIATE_REQUEUE) < 0 ? IMMEDIATE_REQUEUE : next;
-    }
-
-    /** Returns the requeue delay of an idle, healthy network. */
-    static Duration idleRequeueDelay(Duration blockInterval) {
-        Duration blocks = blockInterval.multipliedBy(IDLE_REQUEUE_BLOCKS);
-        return Collections.min(
-                List.of(MAX_IDLE_REQUEUE, Collections.max(List.of(MIN_IDLE_REQUEUE, blocks))));
-    }
-
     /** Publishes fresh observations after a retryable error. */
     private void publishObservedStatus() {
         if (!hasObserved) {
@@ -367,8 +262,9 @@ final class Reconciliation {
         NetworkMembers identity = identities.readWithoutChecks();
         Observation observed = observe(identity);
         Instant now = operator.clock().instant();
-        TimeNetworkStatus fresh =
-                Rollout.decide(resolvedNetwork(identity), observed, stored, now).status();
-        return ObservedStatus.of(stored, withConditions(auxiliary().observe(identity), fresh, now));
+        TimeNetwork resolved = JoinedChain.resolve(network, identity::genesis);
+        TimeNetworkStatus fresh = Rollout.decide(resolved, observed, stored, now).status();
+        return ObservedStatus.of(
+                stored, reports.withConditions(fresh, auxiliary().observe(identity), now));
     }
 }

@@ -1,17 +1,75 @@
 package io.timecoin.operator.controller;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
+import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.controller.status.IncidentStatus;
 import io.timecoin.operator.controller.status.StatusWriter;
+import io.timecoin.operator.rollout.Decision;
+import io.timecoin.operator.rollout.status.ConditionReason;
+import io.timecoin.operator.rollout.status.ConditionResult;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.Kstatus;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Publishes the status of a reconcile that does not get as far as a rollout decision. */
+/** Publishes the outcome of a reconcile: the status, and its events and metrics. */
 record StatusPublisher(
         TimeNetwork network, StatusWriter status, EventRecorder events, OperatorContext operator) {
+
+    /**
+     * Stores a decision, and then emits its events. An earlier incident stays in the status until {@link #clearIncident}.
+     *
+     * @param next the decision's status with the controller's own conditions, {@code auxiliary}
+     * @return false on a conflict, which voids the decision
+     */
+    boolean store(
+            Decision decision,
+            TimeNetworkStatus next,
+            List<ConditionResult> auxiliary,
+            Instant now) {
+        TimeNetworkStatus previous = status.stored();
+        TimeNetworkStatus shown =
+                IncidentStatus.hasIncident(previous)
+                        ? withKstatus(IncidentStatus.carryOver(previous, next))
+                        : next;
+        operator.metrics().export(network, shown);
+        boolean needsWrite = !decision.isQuiet() || StatusWriter.needsUpdate(previous, shown, now);
+        if (needsWrite && !status.store(shown)) {
+            return false;
+        }
+        operator.metrics().record(network, previous, decision, now);
+        decision.events().forEach(event -> events.emit(event, now));
+        auxiliary.stream()
+                .filter(AuxiliaryResources::needsManualAction)
+                .filter(result -> result.isNewIn(previous))
+                .forEach(
+                        result -> events.emit(result.reason().text(), result.message(), true, now));
+        return true;
+    }
+
+    /** Clears an earlier incident once a reconcile has completed. Returns false on a conflict. */
+    boolean clearIncident(TimeNetworkStatus next) {
+        return !IncidentStatus.hasIncident(status.stored()) || status.store(next);
+    }
+
+    /** Publishes the progress of a restore from a backup. */
+    void reportRestore(String progress) {
+        Long generation = network.getMetadata().getGeneration();
+        Condition restoring =
+                ConditionResult.no(ConditionType.READY, ConditionReason.RESTORING, progress)
+                        .condition(status.stored(), generation, operator.clock().instant());
+        publish(
+                TimeNetworkStatus.builder()
+                        .observedGeneration(generation)
+                        .phase(Phase.PENDING)
+                        .conditions(List.of(restoring))
+                        .build());
+    }
 
     /** Adds an incident to the observed status, and emits an event if the incident is new. */
     void report(Incident incident, TimeNetworkStatus measured) {
@@ -33,8 +91,18 @@ record StatusPublisher(
                 && status.store(next);
     }
 
+    /** Adds the controller's own conditions to the status of the rollout core. */
+    TimeNetworkStatus withConditions(
+            TimeNetworkStatus decided, List<ConditionResult> auxiliary, Instant now) {
+        List<Condition> conditions = new ArrayList<>(decided.conditions());
+        Long generation = network.getMetadata().getGeneration();
+        auxiliary.forEach(
+                result -> conditions.add(result.condition(status.stored(), generation, now)));
+        return withKstatus(decided.toBuilder().conditions(conditions).build());
+    }
+
     /** Recomputes {@code Reconciling} and {@code Stalled} after the controller has edited the conditions. */
-    TimeNetworkStatus withKstatus(TimeNetworkStatus edited) {
+    private TimeNetworkStatus withKstatus(TimeNetworkStatus edited) {
         return Kstatus.addTo(edited, status.stored(), operator.clock().instant());
     }
 }

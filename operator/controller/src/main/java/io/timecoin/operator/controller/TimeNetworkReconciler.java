@@ -21,7 +21,7 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.NetworkReading;
 import io.timecoin.operator.platform.kubernetes.StoredNetwork;
 import io.timecoin.operator.rollout.status.ConditionReason;
-
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,17 +50,15 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
     public UpdateControl<StoredNetwork> reconcile(
             StoredNetwork stored, Context<StoredNetwork> context) {
         NetworkReading reading = stored.read();
-        if (!reading.hasSpec()) {
-            reportWithoutSpec(reading, context);
-            return UpdateControl.<StoredNetwork>noUpdate()
-                    .rescheduleAfter(Reconciliation.INCIDENT_REQUEUE);
-        }
-        return UpdateControl.<StoredNetwork>noUpdate()
-                .rescheduleAfter(new Reconciliation(reading, context, operator).run());
+        Duration delay =
+                reading.hasSpec()
+                        ? new Reconciliation(reading, context, operator).run()
+                        : reportWithoutSpec(reading, context);
+        return UpdateControl.<StoredNetwork>noUpdate().rescheduleAfter(delay);
     }
 
     /** Without a spec nothing can be observed: the status keeps its last measurements. */
-    private void reportWithoutSpec(NetworkReading reading, Context<StoredNetwork> context) {
+    private Duration reportWithoutSpec(NetworkReading reading, Context<StoredNetwork> context) {
         TimeNetwork network = reading.network();
         StatusWriter status = new StatusWriter(network, context);
         Incident incident =
@@ -68,6 +66,7 @@ public class TimeNetworkReconciler implements Reconciler<StoredNetwork> {
         new StatusPublisher(
                         network, status, new EventRecorder(context.getClient(), network), operator)
                 .report(incident, status.stored());
+        return RequeueDelays.INCIDENT;
     }
 
     @Override

@@ -11,6 +11,6 @@ class RestTest {
     @ParameterizedTest
     @CsvSource({"PT1S, PT5S", "PT2S, PT10S", "PT10S, PT15S", "PT10M, PT15S"})
     void theNextLookFollowsTheBlocks(Duration blockInterval, Duration next) {
-        assertThat(Reconciliation.idleRequeueDelay(blockInterval)).isEqualTo(next);
+        assertThat(RequeueDelays.idle(blockInterval)).isEqualTo(next);
     }
 }
