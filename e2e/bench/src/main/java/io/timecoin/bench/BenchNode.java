@@ -2,7 +2,9 @@ package io.timecoin.bench;
 
 import io.timecoin.bench.harness.BenchSandbox;
 import io.timecoin.bench.harness.Subprocess;
+import io.timecoin.bench.harness.UnsupervisedNetwork;
 import io.timecoin.bench.metrics.NodeBenchMetrics;
+import io.timecoin.bench.metrics.ProcessStats;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.simulator.MeasureSimulation;
@@ -10,6 +12,7 @@ import io.timecoin.timenet.image.Image;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +28,15 @@ import picocli.CommandLine.Option;
                         + "idle cost, and a flood of invalid input, and prints medians. A round takes "
                         + "many minutes.")
 final class BenchNode extends Benchmark {
+
+    /** The mainnet interval, so that no slot opens while idle cost is measured. */
+    private static final Duration IDLE_BLOCK_INTERVAL = Duration.ofMinutes(10);
+
+    /** Time for startup work, such as JIT compilation, to finish. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(20);
+
+    /** Long enough for two pings to each peer. */
+    private static final Duration IDLE_TIME = Duration.ofSeconds(60);
 
     @Mixin private final RoundsOption rounds = new RoundsOption();
 
@@ -71,13 +83,22 @@ final class BenchNode extends Benchmark {
                 switch (part) {
                     case SIMULATOR -> simulate(i);
                     case SYNC -> new SyncRound(apart, image, chain, blocks, samples).run();
-                    case IDLE ->
-                            new IdleRound(apart, image, folder.resolve("idle-" + i), samples).run();
+                    case IDLE -> idle(apart, image, folder.resolve("idle-" + i));
                     case FLOOD ->
                             new FloodRound(apart, image, folder.resolve("flood-" + i), samples)
                                     .run();
                 }
             }
+        }
+    }
+
+    private void idle(CliContext apart, Image image, Path folder)
+            throws IOException, InterruptedException {
+        try (UnsupervisedNetwork network =
+                UnsupervisedNetwork.start(apart, image, folder, IDLE_BLOCK_INTERVAL)) {
+            Thread.sleep(SETTLE_TIME);
+            samples.addAll(
+                    NodeBenchMetrics.IDLE, ProcessStats.cpuPercent(network.processes(), IDLE_TIME));
         }
     }
 

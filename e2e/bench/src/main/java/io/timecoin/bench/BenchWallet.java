@@ -60,18 +60,15 @@ final class BenchWallet extends Benchmark {
     }
 
     private void add(String title, String unit, double small, double full) {
-        samples.add(
-                new BenchMetric(
-                        "%s, %d coins".formatted(title, coins / FRACTION),
-                        unit,
-                        MetricTarget.none()),
-                small);
-        samples.add(
-                new BenchMetric("%s, %d coins".formatted(title, coins), unit, MetricTarget.none()),
-                full);
+        samples.add(metric(title, unit, coins / FRACTION), small);
+        samples.add(metric(title, unit, coins), full);
         samples.add(
                 new BenchMetric(
                         title + ", growth", BenchMetric.TIMES, MetricTarget.atMost(FRACTION)),
                 full / small);
+    }
+
+    private static BenchMetric metric(String title, String unit, int coins) {
+        return new BenchMetric("%s, %d coins".formatted(title, coins), unit, MetricTarget.none());
     }
 }

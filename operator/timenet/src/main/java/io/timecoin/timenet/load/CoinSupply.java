@@ -5,15 +5,14 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.node.chain.Address;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.chain.OutPoint;
-import io.timecoin.node.crypto.Bytes;
-import io.timecoin.node.crypto.Ed25519;
+import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.PendingSpend;
 import io.timecoin.wallet.WalletException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,23 +29,16 @@ public record CoinSupply(GenesisFunds treasury, long value) {
     /** Creates the coins and waits until all are final. */
     public List<LoadCoin> create(int coins, int owners)
             throws WalletException, RpcException, InterruptedException {
-        SecureRandom random = new SecureRandom();
-        List<OwnedKey> keys = Stream.generate(() -> newKey(random)).limit(owners).toList();
+        List<OwnedKey> keys =
+                Stream.generate(() -> OwnedKey.of(MasternodeKey.generate().seed()))
+                        .limit(owners)
+                        .toList();
         List<LoadCoin> made = new ArrayList<>();
         while (made.size() < coins) {
-            List<OwnedKey> batch = new ArrayList<>();
-            for (int i = made.size(); i < Math.min(coins, made.size() + BATCH); i++) {
-                batch.add(keys.get(i % keys.size()));
-            }
-            made.addAll(pay(batch));
+            IntStream batch = IntStream.range(made.size(), Math.min(coins, made.size() + BATCH));
+            made.addAll(pay(batch.mapToObj(i -> keys.get(i % owners)).toList()));
         }
         return made;
-    }
-
-    private static OwnedKey newKey(SecureRandom random) {
-        byte[] seed = new byte[Ed25519.SEED_LENGTH];
-        random.nextBytes(seed);
-        return OwnedKey.of(Bytes.of(seed));
     }
 
     private List<LoadCoin> pay(List<OwnedKey> owners)
@@ -60,10 +52,8 @@ public record CoinSupply(GenesisFunds treasury, long value) {
                             + FINALITY_TIMEOUT.toSeconds()
                             + " s");
         }
-        List<LoadCoin> coins = new ArrayList<>();
-        for (int i = 0; i < owners.size(); i++) {
-            coins.add(new LoadCoin(new OutPoint(spend.txid(), i), value, owners.get(i)));
-        }
-        return coins;
+        return IntStream.range(0, owners.size())
+                .mapToObj(i -> new LoadCoin(new OutPoint(spend.txid(), i), value, owners.get(i)))
+                .toList();
     }
 }

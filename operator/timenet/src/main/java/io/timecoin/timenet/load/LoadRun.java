@@ -102,21 +102,14 @@ public final class LoadRun implements AutoCloseable {
         chainId = treasury.genesis().hash();
         network = treasury.genesis().type();
         blockInterval = Duration.ofSeconds(treasury.genesis().blockIntervalSeconds());
-        terminal.printErr(
-                "creating %d coins for %d owners"
-                        .formatted(plan.coins(blockInterval), plan.owners(blockInterval)));
-        List<LoadCoin> coins = supply(treasury);
-        owners = coins.stream().map(LoadCoin::owner).distinct().toList();
-        ready.addAll(coins);
-    }
-
-    /** Holds the funding lock only until the test has its own coins. */
-    private List<LoadCoin> supply(GenesisFunds treasury)
-            throws RpcException, WalletException, InterruptedException {
+        int coins = plan.coins(blockInterval);
+        int keys = plan.owners(blockInterval);
+        terminal.printErr("creating %d coins for %d owners".formatted(coins, keys));
+        // The funding lock is held only until the test has its own coins.
         try (Funds.Hold _ = funds.lock()) {
-            return new CoinSupply(treasury, COIN)
-                    .create(plan.coins(blockInterval), plan.owners(blockInterval));
+            ready.addAll(new CoinSupply(treasury, COIN).create(coins, keys));
         }
+        owners = ready.stream().map(LoadCoin::owner).distinct().toList();
     }
 
     private void submitAll(long start) throws InterruptedException {

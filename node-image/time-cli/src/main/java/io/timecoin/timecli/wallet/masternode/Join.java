@@ -19,25 +19,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Registers a masternode. */
 @Command(
         name = "join",
-        mixinStandardHelpOptions = true,
         description =
                 "Registers a masternode and locks its collateral, which this wallet keeps owning. For a"
                         + " registered key it changes the tier, name or reward address.")
-final class Join implements Callable<Integer> {
+final class Join extends MembershipRequest {
 
     /** The newest transactions that are searched for registrations; each costs a call. */
     private static final int MEMPOOL_SCAN = 1_000;
-
-    private final CliContext context;
-    @Mixin private final MembershipRequest membership = new MembershipRequest();
 
     @Option(
             names = "--key",
@@ -63,7 +57,7 @@ final class Join implements Callable<Integer> {
     private Optional<String> reward = Optional.empty();
 
     Join(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -74,12 +68,11 @@ final class Join implements Callable<Integer> {
                             + name
                             + "\"");
         }
-        Signer masternode = MembershipRequest.key(key);
-        return membership.send(context, (online, holdings) -> change(online, holdings, masternode));
+        Signer masternode = readKey(key);
+        return send((online, holdings) -> change(online, holdings, masternode));
     }
 
-    private MembershipRequest.Change change(
-            OnlineWallet online, Holdings holdings, Signer masternode)
+    private Change change(OnlineWallet online, Holdings holdings, Signer masternode)
             throws RpcException, InterruptedException {
         if (!online.client().call(Calls.genesis()).admission().admits(tier)) {
             throw CommandException.badInput(
@@ -87,7 +80,7 @@ final class Join implements Callable<Integer> {
                             + tier.wireName()
                             + "; nothing was sent");
         }
-        Optional<Member> present = MembershipRequest.registered(online, masternode.publicKey());
+        Optional<Member> present = registered(online, masternode.publicKey());
         Member member = member(online.wallet(), masternode, present);
         if (present.equals(Optional.of(member))) {
             throw CommandException.badInput(
@@ -95,7 +88,7 @@ final class Join implements Callable<Integer> {
                             + " is already registered with this tier and reward address; nothing was sent");
         }
         if (present.isEmpty()) {
-            QuorumCheck quorum = membership.quorum(online);
+            QuorumCheck quorum = quorum(online);
             quorum.join(
                     member, quorum.addsAbsentVoter(member) ? queued(online, holdings) : List.of());
         }
@@ -115,7 +108,7 @@ final class Join implements Callable<Integer> {
                                 name,
                                 tier.wireName(),
                                 member.rewardAddress());
-        return new MembershipRequest.Change(
+        return new Change(
                 summary,
                 deposit,
                 tier.collateral(),
@@ -144,8 +137,7 @@ final class Join implements Callable<Integer> {
         List<Hash> newestFirst = online.client().call(Calls.mempool()).reversed();
         for (Hash txid : newestFirst.subList(0, Math.min(newestFirst.size(), MEMPOOL_SCAN))) {
             online.client().find(Calls.transaction(txid)).stream()
-                    .flatMap(known ->
-                            MembershipRequest.records(known.transaction(), online.wallet()))
+                    .flatMap(known -> records(known.transaction(), online.wallet()))
                     .filter(MembershipRecord.Join.class::isInstance)
                     .forEach(join -> queued.add(((MembershipRecord.Join) join).member()));
         }

@@ -11,21 +11,16 @@ import io.timecoin.wallet.Holdings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Deregisters a masternode. */
 @Command(
         name = "leave",
-        mixinStandardHelpOptions = true,
         description =
                 "Deregisters a masternode, by its key or from the wallet that owns its collateral. A"
                         + " network keeps at least three masternodes, so one of the last three waits.")
-final class Leave implements Callable<Integer> {
-    private final CliContext context;
-    @Mixin private final MembershipRequest membership = new MembershipRequest();
+final class Leave extends MembershipRequest {
 
     @Option(
             names = "--key",
@@ -42,7 +37,7 @@ final class Leave implements Callable<Integer> {
     private Optional<String> name = Optional.empty();
 
     Leave(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -51,23 +46,21 @@ final class Leave implements Callable<Integer> {
             throw CommandException.badInput("give either --key FILE or --name NAME");
         }
         if (name.isPresent()) {
-            return membership.send(
-                    context,
-                    (online, holdings) -> byCollateral(online, holdings, name.orElseThrow()));
+            return send((online, holdings) -> byCollateral(online, holdings, name.orElseThrow()));
         }
-        Signer masternode = MembershipRequest.key(key.orElseThrow());
-        return membership.send(context, (online, _) -> byKey(online, masternode));
+        Signer masternode = readKey(key.orElseThrow());
+        return send((online, _) -> byKey(online, masternode));
     }
 
-    private MembershipRequest.Change byKey(OnlineWallet online, Signer key)
+    private Change byKey(OnlineWallet online, Signer key)
             throws RpcException, InterruptedException {
         Member member =
-                MembershipRequest.registered(online, key.publicKey())
+                registered(online, key.publicKey())
                         .orElseThrow(() ->
                                 CommandException.badInput(
                                         "no masternode is registered with this key; nothing was sent"));
-        membership.quorum(online).leave(member);
-        return new MembershipRequest.Change(
+        quorum(online).leave(member);
+        return new Change(
                 "deregister " + member.name(),
                 Optional.empty(),
                 0,
@@ -77,8 +70,7 @@ final class Leave implements Callable<Integer> {
                                         online.wallet().chainId(), funding.firstInput(), key)));
     }
 
-    private MembershipRequest.Change byCollateral(
-            OnlineWallet online, Holdings holdings, String name)
+    private Change byCollateral(OnlineWallet online, Holdings holdings, String name)
             throws RpcException, InterruptedException {
         if (!online.node().listsHeldCoins()) {
             throw CommandException.failed(
@@ -106,8 +98,8 @@ final class Leave implements Callable<Integer> {
                                     name,
                                     owned.isEmpty() ? "none" : String.join(", ", owned)));
         }
-        membership.quorum(online).leave(matching.getFirst().masternode().orElseThrow());
-        return new MembershipRequest.Change(
+        quorum(online).leave(matching.getFirst().masternode().orElseThrow());
+        return new Change(
                 "deregister " + name, Optional.of(matching.getFirst().coin()), 0, _ -> List.of());
     }
 }

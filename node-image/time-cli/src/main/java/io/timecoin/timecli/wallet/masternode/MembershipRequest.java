@@ -26,7 +26,7 @@ import io.timecoin.timecli.option.OutputOption;
 import io.timecoin.timecli.wallet.payment.SpendOptions;
 import io.timecoin.timecli.wallet.payment.SpendReport;
 import io.timecoin.timecli.wallet.session.OnlineWallet;
-import io.timecoin.timecli.wallet.session.WalletOptions;
+import io.timecoin.timecli.wallet.session.WalletSubcommand;
 import io.timecoin.wallet.Account;
 import io.timecoin.wallet.Coin;
 import io.timecoin.wallet.Holdings;
@@ -47,9 +47,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Holds the options and logic that the masternode commands share: funding and sending a membership record. */
-final class MembershipRequest {
-    @Mixin private final WalletOptions wallet = new WalletOptions();
+/** Base class of the masternode commands, which fund and send a membership record. */
+abstract class MembershipRequest extends WalletSubcommand {
     @Mixin private final NodeOptions node = new NodeOptions();
     @Mixin private final OutputOption output = new OutputOption();
     @Mixin private final SpendOptions spending = new SpendOptions();
@@ -78,8 +77,12 @@ final class MembershipRequest {
                 throws RpcException, InterruptedException;
     }
 
+    MembershipRequest(CliContext context) {
+        super(context);
+    }
+
     /** Shows the cost, signs, sends and waits. */
-    int send(CliContext context, Decision decision) throws Exception {
+    int send(Decision decision) throws Exception {
         try (OnlineWallet online = OnlineWallet.open(context, wallet, node)) {
             online.sync().await(spending.timeout());
             if (!spending.isDryRun()) {
@@ -133,8 +136,7 @@ final class MembershipRequest {
 
     /** Checks changes against the voters that the wallet's node sees now. */
     QuorumCheck quorum(OnlineWallet online) throws RpcException, InterruptedException {
-        return new QuorumCheck(
-                online.client().status(), force, online.context().terminal()::printErr);
+        return new QuorumCheck(online.client().status(), force, context.terminal()::printErr);
     }
 
     /** The registrations and deregistrations in a transaction. */
@@ -145,7 +147,7 @@ final class MembershipRequest {
     }
 
     /** Reads the masternode's private key from a file. */
-    static Signer key(Path file) throws IOException {
+    static Signer readKey(Path file) throws IOException {
         String text = InputFile.text(file);
         return CommandException.validate(
                 file + ": ", () -> new Ed25519().signer(PrivateKeyText.parse(text)));
