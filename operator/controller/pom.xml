@@ -115,6 +115,12 @@
     </dependency>
     <dependency>
       <groupId>io.timecoin</groupId>
+      <artifactId>time-protocol</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.timecoin</groupId>
       <artifactId>time-rollout</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -3,17 +3,15 @@ package io.timecoin.timecli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.stub.JsonRpcStub;
+import io.timecoin.stub.JsonRpcStub.Refusal;
+import io.timecoin.stub.StubServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,15 +34,15 @@ final class StubNode implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final HttpServer server;
+    private final StubServer server;
     private final Map<String, Function<JsonNode, String>> results = new ConcurrentHashMap<>();
     private final Map<String, String> errors = new ConcurrentHashMap<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile Supplier<String> status = () -> SYNCED;
 
     StubNode() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server = new StubServer(this::serve);
+        server.route("/status", exchange -> StubServer.respond(exchange, 200, status.get()));
         // As a node of 1.0.0 does, until a test prepares an answer.
         for (String method : List.of("getrules", "listtransfers", "getmasternode", "getrecovery")) {
             refuse(method, "{\"code\":-32601,\"message\":\"no such method\"}");
@@ -54,12 +52,10 @@ final class StubNode implements AutoCloseable {
         answer("getblockchaininfo", "{\"pruned\":false}");
         answer("getaddresshistory", "[]");
         answer("listunspent", "[]");
-        server.createContext("/status", this::answerStatus);
-        server.start();
     }
 
     String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort();
+        return server.uri().toString();
     }
 
     /**
@@ -84,14 +80,6 @@ final class StubNode implements AutoCloseable {
 
     void status(Supplier<String> json) {
         status = json;
-    }
-
-    private void answerStatus(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            byte[] body = status.get().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
-        }
     }
 
     /** From now on every transaction is accepted and has this state. */
@@ -130,42 +118,34 @@ final class StubNode implements AutoCloseable {
         return calls;
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            JsonNode request = JSON.readTree(exchange.getRequestBody());
-            String header = exchange.getRequestHeaders().getFirst("Authorization");
-            if (!("Bearer " + SECRET).equals(header)) {
-                exchange.sendResponseHeaders(401, -1);
-                return;
-            }
-            String method = request.path("method").textValue();
-            String call = method + request.path("params");
-            calls.add(call);
-            ObjectNode answer = JSON.createObjectNode().put("jsonrpc", "2.0").put("id", 1);
-            String error = errors.getOrDefault(call, errors.getOrDefault(method, ""));
-            if (!error.isEmpty()) {
-                answer.set("error", JSON.readTree(error));
-            } else {
-                String prepared = results.containsKey(call) ? call : method;
-                answer.set(
-                        "result",
-                        JSON.readTree(
-                                Objects.requireNonNull(results.get(prepared), call)
-                                        .apply(request.path("params"))));
-                if (method.equals("listunspent")) {
-                    String asked = request.at("/params/2").toString();
-                    ((ArrayNode) answer.path("result"))
-                            .removeIf(coin -> !asked.contains(coin.path("address").asText()));
-                }
-            }
-            byte[] body = answer.toString().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
+    private void serve(HttpExchange exchange) throws IOException {
+        if (("Bearer " + SECRET).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            JsonRpcStub.serve(exchange, this::call);
+        } else {
+            StubServer.respond(exchange, 401, "");
         }
+    }
+
+    private JsonNode call(String method, JsonNode parameters) throws Refusal, IOException {
+        String call = method + parameters;
+        calls.add(call);
+        String error = errors.getOrDefault(call, errors.getOrDefault(method, ""));
+        if (!error.isEmpty()) {
+            throw new Refusal(error);
+        }
+        String prepared = results.containsKey(call) ? call : method;
+        JsonNode result =
+                JSON.readTree(
+                        Objects.requireNonNull(results.get(prepared), call).apply(parameters));
+        if (method.equals("listunspent")) {
+            String asked = parameters.path(2).toString();
+            ((ArrayNode) result).removeIf(coin -> !asked.contains(coin.path("address").asText()));
+        }
+        return result;
     }
 
     @Override
     public void close() {
-        server.stop(0);
+        server.close();
     }
 }

@@ -2,12 +2,10 @@ package io.timecoin.timenet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
+import io.timecoin.stub.StubServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,23 +27,11 @@ class LibrariesPageTest {
 
     @Test
     void everyExampleDoesWhatItSays(@TempDir Path folder) throws IOException {
-        byte[] answer = "{\"result\": 42}".getBytes(StandardCharsets.UTF_8);
-        HttpServer node =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.createContext(
-                "/",
-                exchange -> {
-                    try (exchange) {
-                        exchange.sendResponseHeaders(200, answer.length);
-                        exchange.getResponseBody().write(answer);
-                    }
-                });
-        node.start();
-        try {
+        try (StubServer node = StubServer.responding("{\"result\": 42}")) {
             List<String> examples =
                     EXAMPLE.matcher(
                                     Files.readString(PAGE)
-                                            .replace(":24101", ":" + node.getAddress().getPort())
+                                            .replace(":24101", ":" + node.uri().getPort())
                                             .replace(
                                                     "testnet.yaml",
                                                     "../../manifests/networks/testnet.yaml")
@@ -58,8 +44,6 @@ class LibrariesPageTest {
             assertThat(run(examples.get(0))).contains("gold: GOLD");
             assertThat(run(examples.get(1))).isEqualTo("42\n");
             assertThat(run(examples.get(2))).startsWith("[TIME0");
-        } finally {
-            node.stop(0);
         }
     }
 

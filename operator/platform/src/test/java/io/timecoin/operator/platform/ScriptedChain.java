@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.timecoin.api.Amounts;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.node.chain.Bincode;
@@ -25,11 +24,10 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.masternode.Membership;
+import io.timecoin.stub.JsonRpcStub;
+import io.timecoin.stub.JsonRpcStub.Refusal;
+import io.timecoin.stub.StubServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,20 +38,8 @@ import java.util.Optional;
 public final class ScriptedChain implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** An error as the node answers it. */
-    private static final class Refusal extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final String reason;
-
-        Refusal(String reason, String message) {
-            super(message);
-            this.reason = reason;
-        }
-    }
-
     private final Genesis genesis;
-    private final HttpServer server;
+    private final StubServer server;
     private final Map<OutPoint, Utxo> unspent = new LinkedHashMap<>();
     private final Map<OutPoint, Hash> spent = new LinkedHashMap<>();
     private final Map<Hash, Transaction> pending = new LinkedHashMap<>();
@@ -68,14 +54,11 @@ public final class ScriptedChain implements AutoCloseable {
         this.genesis = genesis;
         this.membership = Membership.genesis(genesis.memberSet());
         Utxo.createdBy(genesis.block().transactions().getFirst()).forEach(this::add);
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
-        server.start();
+        server = new StubServer(this::answer);
     }
 
     NodeAccess access() {
-        URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        return new NodeAccess(uri, Optional.empty());
+        return new NodeAccess(server.uri(), Optional.empty());
     }
 
     /** The names of the masternodes that decide the next block. */
@@ -134,22 +117,7 @@ public final class ScriptedChain implements AutoCloseable {
 
     /** Answers a request to the node, wherever it came in. */
     public void answer(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            JsonNode request = JSON.readTree(exchange.getRequestBody());
-            ObjectNode answer = JSON.createObjectNode().put("jsonrpc", "2.0").put("id", 1);
-            try {
-                answer.set("result", call(request.path("method").asText(), request.path("params")));
-            } catch (Refusal e) {
-                answer.putObject("error")
-                        .put("code", -1)
-                        .put("message", e.getMessage())
-                        .putObject("data")
-                        .put("reason", e.reason);
-            }
-            byte[] body = answer.toString().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
-        }
+        JsonRpcStub.serve(exchange, this::call);
     }
 
     private synchronized JsonNode call(String method, JsonNode parameters)
@@ -190,7 +158,7 @@ public final class ScriptedChain implements AutoCloseable {
 
     private JsonNode send(String hex) throws Refusal {
         if (busy) {
-            throw new Refusal("BUSY", "try again after a block");
+            throw Refusal.of("BUSY", "try again after a block");
         }
         Transaction transaction = decode(hex);
         Hash txid = transaction.txid();
@@ -206,7 +174,7 @@ public final class ScriptedChain implements AutoCloseable {
                                     RuleSet.SECOND)
                             .check(transaction, input -> Optional.ofNullable(unspent.get(input)));
             if (verdict instanceof TransactionVerdict.Invalid invalid) {
-                throw new Refusal("INVALID", invalid.sentence());
+                throw Refusal.of("INVALID", invalid.sentence());
             }
             if (transaction.spends().stream().anyMatch(this::isPromised)) {
                 throw new AssertionError("a coin was spent by two transactions");
@@ -234,7 +202,7 @@ public final class ScriptedChain implements AutoCloseable {
             return json.put("state", "confirmed")
                     .put("confirmations", height - heights.getOrDefault(txid, 0L) + 1);
         }
-        throw new Refusal("NOT_FOUND", "No information available about transaction");
+        throw Refusal.of("NOT_FOUND", "No information available about transaction");
     }
 
     private JsonNode state(OutPoint outpoint) throws Refusal {
@@ -246,11 +214,11 @@ public final class ScriptedChain implements AutoCloseable {
         if (unspent.containsKey(outpoint)) {
             return json.put("state", isPromised(outpoint) ? "SpentPending" : "Unspent");
         }
-        throw new Refusal("NOT_FOUND", "there is no such output");
+        throw Refusal.of("NOT_FOUND", "there is no such output");
     }
 
     @Override
     public void close() {
-        server.stop(0);
+        server.close();
     }
 }

@@ -2,16 +2,14 @@ package io.timecoin.timenet.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.timecoin.cli.Terminal;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.Directories;
 import io.timecoin.operator.platform.MasternodeKey;
+import io.timecoin.stub.StubServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,30 +38,15 @@ class RefusedCallsTest {
 
     @Test
     void aRefusalIsOneLineWithItsReason() throws IOException {
-        byte[] busy =
+        String busy =
                 """
                 {"jsonrpc":"2.0","id":1,"error":{"code":-32004,"message":"try again","data":{"reason":"BUSY"}}}
-                """
-                        .getBytes(StandardCharsets.UTF_8);
-        HttpServer node =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.createContext(
-                "/",
-                exchange -> {
-                    try (exchange) {
-                        exchange.sendResponseHeaders(200, busy.length);
-                        exchange.getResponseBody().write(busy);
-                    }
-                });
-        node.start();
-        try {
-            String url = "http://127.0.0.1:" + node.getAddress().getPort();
+                """;
+        try (StubServer node = StubServer.responding(busy)) {
+            String url = node.uri().toString();
 
             assertThat(run("load", "--rpc-url", url, "--key", key.toString())).isEqualTo(1);
-        } finally {
-            node.stop(0);
         }
-
         assertThat(output().lines())
                 .containsExactly("timenet: the node refused the call with BUSY: try again");
     }
