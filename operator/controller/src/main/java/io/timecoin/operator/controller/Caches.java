@@ -18,6 +18,7 @@ import io.timecoin.operator.platform.kubernetes.FundingLeases;
  * @param lastRevisions per revision in use, by network and ID: its content, to recreate it if it is deleted
  * @param lastSettings per settings ConfigMap in use, by network and name: its text, for the same purpose
  * @param attempts per key Secret: the masternode's last attempt to register or deregister
+ * @param consoleOutcomes per console ConfigMap: the outcome of its request
  * @param leases since when other holders have had the networks' funding Leases
  */
 record Caches(
@@ -28,9 +29,11 @@ record Caches(
         VersionCache<RevisionContent> lastRevisions,
         VersionCache<NodeConfigFile> lastSettings,
         VersionCache<RegistrationAttempt> attempts,
+        VersionCache<String> consoleOutcomes,
         FundingLeases leases) {
     Caches() {
         this(
+                new VersionCache<>(),
                 new VersionCache<>(),
                 new VersionCache<>(),
                 new VersionCache<>(),

@@ -1,5 +1,6 @@
 package io.timecoin.operator.controller;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
@@ -142,14 +143,18 @@ final class Reconciliation {
         if (specProblem.isPresent()) {
             throw new IncidentException(ConditionReason.SPEC_UNREADABLE, specProblem.get());
         }
-        if (isViewStale
-                || new ConsoleRequests(network, cluster, client)
-                        .processPending(operator.clock().instant())) {
+        if (isViewStale || processConsoleRequest()) {
             return false;
         }
         new DeletionChecks(network, cluster, applier).run();
         Optional<TimeNetworkStatus> recovered = checkpoint.recover(status.stored());
         return recovered.isEmpty() || status.store(recovered.get());
+    }
+
+    private boolean processConsoleRequest() {
+        Optional<ConfigMap> requests = cluster.find(ConfigMap.class, cluster.names().console());
+        return new ConsoleRequests(network, client, operator.caches().consoleOutcomes())
+                .processPending(requests, operator.clock().instant());
     }
 
     /** Creates or verifies what masternodes need to start: keys, genesis, supporting objects and the desired revision. */

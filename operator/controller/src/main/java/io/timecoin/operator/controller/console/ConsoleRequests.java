@@ -12,10 +12,9 @@ import io.timecoin.console.network.RefusedException;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-import io.timecoin.operator.controller.observe.ClusterView;
+import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.status.EventRecorder;
 import io.timecoin.operator.platform.PreviousImage;
-import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.KnownRules;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import java.time.Instant;
@@ -28,31 +27,37 @@ import org.slf4j.LoggerFactory;
  * Executes console requests. This is the only place where the operator writes a spec, and it writes only {@code
  * rollout.paused}, or {@code image} with a value from the network's own history; to promote, it sets an annotation.
  * RBAC cannot confine a patch to these fields.
+ *
+ * @param outcomes per request ConfigMap: the outcome of its request, so that one whose answer cannot be written is not executed again
  */
-public record ConsoleRequests(TimeNetwork network, ClusterView cluster, KubernetesClient client) {
+public record ConsoleRequests(
+        TimeNetwork network, KubernetesClient client, VersionCache<String> outcomes) {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRequests.class);
 
     /** Shows in {@code managedFields} on whose behalf the spec was changed. */
     private static final String FIELD_MANAGER = "time-console";
 
     /** Executes or rejects the pending request, if any; returns whether it was executed and answered. */
-    public boolean processPending(Instant now) {
-        Optional<ConfigMap> requests =
-                cluster.find(ConfigMap.class, new Names(network.getMetadata().getName()).console())
-                        .filter(_ -> network.getSpec().console().enabled());
-        Optional<ConsoleRequest> request = requests.flatMap(ConsoleRequest::pendingIn);
-        if (requests.isEmpty() || request.isEmpty() || isAheadOfCache(request.get())) {
+    public boolean processPending(Optional<ConfigMap> requests, Instant now) {
+        Optional<ConsoleRequest> request =
+                requests.filter(_ -> network.getSpec().console().enabled())
+                        .flatMap(ConsoleRequest::pendingIn);
+        if (request.isEmpty() || isAheadOfCache(request.get())) {
+            return false;
+        }
+        ConfigMap pending = requests.orElseThrow();
+        Optional<String> unanswered = outcomes.find(pending);
+        if (unanswered.isPresent()) {
+            complete(pending, unanswered.get());
             return false;
         }
         try {
             String done = execute(request.get());
             new EventRecorder(client, network)
                     .emit("ConsoleRequest", "the console asked to " + done, false, now);
-            // An unanswered request that changed nothing stays pending: it must not end every
-            // reconcile.
-            return complete(requests.get(), ConsoleRequest.DONE);
+            return complete(pending, ConsoleRequest.DONE);
         } catch (RefusedException e) {
-            complete(requests.get(), String.valueOf(e.getMessage()));
+            complete(pending, String.valueOf(e.getMessage()));
             return false;
         }
     }
@@ -152,6 +157,10 @@ public record ConsoleRequests(TimeNetwork network, ClusterView cluster, Kubernet
 
     /** A console must not be able to stop a reconcile, for example by making its ConfigMap immutable. */
     private boolean complete(ConfigMap requests, String outcome) {
+        outcomes.put(requests, outcome);
+        if (Boolean.TRUE.equals(requests.getImmutable())) {
+            return false;
+        }
         try {
             client.resource(requests)
                     .patch(
