@@ -70,15 +70,12 @@ public record GateContext(
     }
 
     public GateContext withoutBaseline() {
+        return withBaseline(Optional.empty());
+    }
+
+    private GateContext withBaseline(Optional<GateBaseline> from) {
         return new GateContext(
-                spec,
-                network,
-                target,
-                checked,
-                comparesWithinWave,
-                isFinalGate,
-                Optional.empty(),
-                now);
+                spec, network, target, checked, comparesWithinWave, isFinalGate, from, now);
     }
 
     /** Returns a copy with a backdated baseline, so that one evaluation can use recent blocks and connection ages. */
@@ -94,15 +91,7 @@ public record GateContext(
                         network.missedSlots(),
                         current.handshakes(),
                         current.failedHandshakes());
-        return new GateContext(
-                spec,
-                network,
-                target,
-                checked,
-                comparesWithinWave,
-                isFinalGate,
-                Optional.of(from),
-                now);
+        return withBaseline(Optional.of(from));
     }
 
     List<Masternode> members() {

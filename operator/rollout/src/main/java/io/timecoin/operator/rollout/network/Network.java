@@ -43,7 +43,13 @@ public final class Network {
     private final Optional<NodeStatus> head;
     private final Quorum quorum;
 
-    private Network(
+    /**
+     * Builds the view from an observation.
+     *
+     * @param registered names of its voters and standbys; the others only follow the chain
+     * @param known the chain status from an earlier poll
+     */
+    public Network(
             Observation observed,
             Set<String> registered,
             Optional<ChainStatus> known,
@@ -87,21 +93,7 @@ public final class Network {
     public static Network of(Observation observed, Instant now) {
         Set<String> all =
                 observed.masternodes().stream().map(Masternode::name).collect(toUnmodifiableSet());
-        return of(observed, all, Optional.empty(), now);
-    }
-
-    /**
-     * Builds the view from an observation.
-     *
-     * @param registered names of its voters and standbys; the others only follow the chain
-     * @param known the chain status from an earlier poll
-     */
-    public static Network of(
-            Observation observed,
-            Set<String> registered,
-            Optional<ChainStatus> known,
-            Instant now) {
-        return new Network(observed, registered, known, now);
+        return new Network(observed, all, Optional.empty(), now);
     }
 
     /** Maps node IDs to own masternode names, from the platform's keys and the IDs that the nodes report. */

@@ -67,7 +67,7 @@ public record ReconcileInput(
                         ? sorted.deregistering(one -> isRegistering(one, observed, previous))
                         : sorted;
         Network network =
-                Network.of(
+                new Network(
                         new Observation(
                                 roster.rolloutTargets(observed),
                                 observed.registrations(),
