@@ -7,8 +7,7 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.InputParser;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.node.chain.Address;
-import io.timecoin.timenet.command.option.NetworkOption;
-import io.timecoin.timenet.command.option.PlatformOption;
+import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.load.GenesisFunds;
 import io.timecoin.timenet.platform.Platform;
@@ -17,9 +16,7 @@ import io.timecoin.wallet.WalletException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet faucet}, which sends coins from a test network's funding key. */
@@ -27,12 +24,8 @@ import picocli.CommandLine.Parameters;
         name = "faucet",
         description =
                 "Sends coins from a test network's funding key to an address, and waits for finality.")
-final class Faucet implements Callable<Integer> {
+final class Faucet extends NetworkCommand {
     private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(30);
-
-    private final CliContext context;
-    @Mixin private final NetworkOption network = new NetworkOption();
-    @Mixin private final PlatformOption platform = new PlatformOption();
 
     @Parameters(index = "0", paramLabel = "ADDRESS", description = "The recipient's address.")
     private String receiver = "";
@@ -41,14 +34,13 @@ final class Faucet implements Callable<Integer> {
     private String amount = "";
 
     Faucet(CliContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
-    public Integer call() throws Exception {
+    protected int run(Platform platform) throws RpcException, InterruptedException {
         long units = InputParser.amount(amount);
-        try (Platform opened = platform.open(context);
-                Funds funds = opened.network(network.name()).funds();
+        try (Funds funds = platform.network(network.name()).funds();
                 Funds.Hold _ = funds.lock();
                 RpcClient client = funds.client()) {
             GenesisFunds treasury = GenesisFunds.of(funds.key(), client);
