@@ -385,6 +385,8 @@ final class TestCluster implements AutoCloseable {
         stopOperator();
         client.resources(TimeNetwork.class).inNamespace(namespace).delete();
         controller.close();
+        // The API server has only 254 Service IPs, and nothing collects garbage from here on.
+        client.services().inNamespace(namespace).delete();
         nodes.close();
     }
 }
