@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -19,6 +20,7 @@ import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
+import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -144,6 +146,11 @@ final class TestNetwork {
                                 .inNamespace(namespace)
                                 .withName(pod(masternode))
                                 .evict());
+    }
+
+    String secret(String secret, String entry) {
+        Secret found = cluster.client().secrets().inNamespace(namespace).withName(secret).require();
+        return SecretEntries.find(found, entry).orElseThrow();
     }
 
     Optional<TimeNetwork> find() {
