@@ -47,7 +47,7 @@ abstract class ConsoleScenarios {
     void everyPageShowsWhatTheStatusSays() {
         try (TestBrowser.Window window = browser.newWindow()) {
             Page page = window.page(address());
-            assertThat(page.locator(".verdict.healthy")).isVisible();
+            assertThat(page.locator(".verdict.well")).isVisible();
             assertShows(page, "#height", () -> chain().height());
             assertShows(page, "#missed", () -> chain().missedSlots());
             assertShows(page, "#version", () -> status().version());
@@ -186,7 +186,7 @@ abstract class ConsoleScenarios {
     }
 
     private static void takePictureOnceHealthy(Page page, String name) {
-        assertThat(page.locator(".verdict.healthy")).isVisible();
+        assertThat(page.locator(".verdict.well")).isVisible();
         takePicture(page, name);
     }
 

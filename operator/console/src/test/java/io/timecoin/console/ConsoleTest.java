@@ -1,11 +1,9 @@
 package io.timecoin.console;
 
 import static io.timecoin.console.Asking.LOCAL;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.timecoin.console.network.NetworkChange;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
@@ -14,14 +12,6 @@ import io.timecoin.crds.v1alpha1.status.Phase;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -37,6 +27,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the console answers, and to whom. */
 class ConsoleTest {
@@ -220,7 +216,7 @@ class ConsoleTest {
 
         JsonNode verdict = Asking.ask(console, "GET /", LOCAL).json().path("verdict");
 
-        assertThat(verdict.path("level").asText()).isEqualTo("unavailable");
+        assertThat(verdict.path("level").asText()).isEqualTo("ill");
         assertThat(verdict.path("troubles").findValuesAsText("message"))
                 .containsExactly("no block since 12:00");
     }
@@ -245,7 +241,7 @@ class ConsoleTest {
         network.status = running("Degraded", "False", "no manual action is needed");
 
         assertThat(Asking.ask(console, "GET /", LOCAL).json().at("/verdict/level").asText())
-                .isEqualTo("healthy");
+                .isEqualTo("well");
     }
 
     @Test
@@ -279,16 +275,16 @@ class ConsoleTest {
                         "true", "false", "false", "false", "false", "false", "false", "true");
         assertThat(page.at("/gates/2/waitsFor").asText()).isEqualTo("gold-01 is not ready");
         assertThat(page.path("masternodes").findValuesAsText("state"))
-                .containsExactly("pending", "rolling", "pending");
+                .containsExactly("to come", "in work", "to come");
         assertThat(page.at("/masternodes/1/waitingFor").asText()).contains("gold-01 is not ready");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "UPGRADING,              false, pending,   done",
-        "ROLLING_BACK,           false, done,      pending",
-        "FINAL_GATE_OF_ROLLBACK, false, done,      pending",
-        "ROLLED_BACK,            true,  unchanged, done"
+        "UPGRADING,              false, to come,   done",
+        "ROLLING_BACK,           false, done,      to come",
+        "FINAL_GATE_OF_ROLLBACK, false, done,      to come",
+        "ROLLED_BACK,            true,  as before, done"
     })
     void aRollbackIsDoneWithAMasternodeThatRunsTheOldRevision(
             RolloutStep step, boolean ended, String withOld, String withNew) throws IOException {
@@ -321,7 +317,7 @@ class ConsoleTest {
 
             network.status = running("Degraded", "False", "no manual action is needed");
 
-            assertThat(nextEvent(lines)).contains("\"level\":\"healthy\"");
+            assertThat(nextEvent(lines)).contains("\"level\":\"well\"");
         }
     }
 

@@ -4,14 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.status.ConditionType;
-
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
@@ -43,9 +40,19 @@ final class PageHeader {
         return json;
     }
 
+    /** The values of the released JSON API. */
+    private static String released(HealthSummary.Level level) {
+        return switch (level) {
+            case HEALTHY -> "well";
+            case CHANGING -> "changing";
+            case DEGRADED -> "odd";
+            case UNAVAILABLE -> "ill";
+        };
+    }
+
     private static void addBanner(ObjectNode json, String network, HealthSummary health) {
         Diagnosis diagnosis = Diagnosis.of(network, health);
-        json.put("level", health.level().name().toLowerCase(Locale.ROOT))
+        json.put("level", released(health.level()))
                 .put("sentence", diagnosis.sentence())
                 .put("advice", diagnosis.advice());
         ArrayNode conditions = json.putArray("troubles");

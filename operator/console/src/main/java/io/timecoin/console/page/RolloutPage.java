@@ -3,7 +3,6 @@ package io.timecoin.console.page;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.crds.v1alpha1.status.GateStatus;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
@@ -11,7 +10,6 @@ import io.timecoin.crds.v1alpha1.status.RolloutStep;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.rollout.gates.GateName;
-
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -48,7 +46,7 @@ final class RolloutPage {
         json.put("name", node.name())
                 .put("version", node.status().map(NodeStatus::version).orElse(""))
                 .put("height", node.height())
-                .put("state", health.progress(node.name(), rollout).text());
+                .put("state", released(health.progress(node.name(), rollout)));
         if (mentions(failure, node.name())) {
             json.put("failure", failure);
         }
@@ -56,6 +54,16 @@ final class RolloutPage {
             json.put("waitingFor", waitingFor);
         }
         return json;
+    }
+
+    /** The values of the released JSON API. */
+    private static String released(HealthSummary.Progress progress) {
+        return switch (progress) {
+            case PENDING -> "to come";
+            case ROLLING -> "in work";
+            case DONE -> "done";
+            case UNCHANGED -> "as before";
+        };
     }
 
     /** Whether a message mentions a masternode. */

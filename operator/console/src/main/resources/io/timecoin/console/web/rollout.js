@@ -62,11 +62,16 @@ const gates = list => html`
     <li class=${gate.holds ? "holds" : gate.waitsFor ? "waits" : "open"}>
       <b>${gate.name}</b> ${gate.holds ? "passed" : gate.waitsFor || "not measured yet"}</li>`)}</ol>`;
 
-const STATES = {done: "good", rolling: "busy", pending: "idle", unchanged: "idle"};
+const STATES = {
+  "to come": {label: "pending", style: "idle"},
+  "in work": {label: "rolling", style: "busy"},
+  "done": {label: "done", style: "good"},
+  "as before": {label: "unchanged", style: "idle"},
+};
 
 const masternode = one => html`
-  <li class="node ${STATES[one.state]} ${one.failure ? "failed" : ""}">
-    <b>${masternodeLink(one.name)}</b> <span class="state">${one.failure ? "failed" : one.state}</span>
+  <li class="node ${STATES[one.state].style} ${one.failure ? "failed" : ""}">
+    <b>${masternodeLink(one.name)}</b> <span class="state">${one.failure ? "failed" : STATES[one.state].label}</span>
     <span class="quiet">${one.version} ${one.height ? `at ${one.height}` : ""}</span>
     ${one.failure ? html`<p>${one.failure}</p>` : one.waitingFor ? html`<p>${one.waitingFor}</p>` : ""}</li>`;
 
