@@ -16,6 +16,7 @@ import io.timecoin.operator.rollout.network.RegistrationState;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.Action;
 import io.timecoin.operator.rollout.reconcile.RolloutEvent;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.simulator.network.Violation;
 import io.timecoin.simulator.network.VirtualNetwork;
 import io.timecoin.simulator.network.VirtualNode;
@@ -133,14 +134,12 @@ public final class VirtualOperator {
         return Optional.ofNullable(status.rollout()).filter(last -> last.image().equals(image));
     }
 
-    public Condition condition(String type) {
-        return status.conditions().stream()
-                .filter(condition -> condition.getType().equals(type))
-                .findFirst()
-                .orElseThrow(() -> new Violation("the status has no condition " + type));
+    public Condition condition(ConditionType type) {
+        return type.findIn(status)
+                .orElseThrow(() -> new Violation("the status has no condition " + type.text()));
     }
 
-    public boolean isTrue(String type) {
+    public boolean isTrue(ConditionType type) {
         return condition(type).getStatus().equals("True");
     }
 

@@ -2,6 +2,7 @@ package io.timecoin.simulator.scenario;
 
 import io.timecoin.node.chain.Transaction;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.simulator.actor.Spender;
 import io.timecoin.simulator.actor.VirtualOperator;
 import io.timecoin.simulator.check.Simulation;
@@ -38,7 +39,8 @@ enum HaltScenario {
         VirtualOperator operator = new VirtualOperator(network);
         RolloutCoreScenarios.complete(simulation, network, operator, RolloutCoreScenarios.CURRENT);
         simulation.require(
-                operator.isTrue("BlocksAdvancing") && operator.isTrue("PaymentsFinal"),
+                operator.isTrue(ConditionType.BLOCKS_ADVANCING)
+                        && operator.isTrue(ConditionType.PAYMENTS_FINAL),
                 "a healthy network is reported as stopped: " + operator.status().conditions());
 
         inject(network);
@@ -49,7 +51,7 @@ enum HaltScenario {
         network.run(REPORT_DEADLINE);
         boolean isFinal = isCertified(network, payment.txid());
         simulation.require(
-                isFinal || !operator.isTrue("PaymentsFinal"),
+                isFinal || !operator.isTrue(ConditionType.PAYMENTS_FINAL),
                 this + ": a payment does not become final, and PaymentsFinal is true");
         network.run(interval);
         boolean blocksCome =
@@ -58,13 +60,13 @@ enum HaltScenario {
                         .plus(REPORT_DEADLINE)
                         .isAfter(network.now());
         simulation.require(
-                blocksCome == operator.isTrue("BlocksAdvancing"),
+                blocksCome == operator.isTrue(ConditionType.BLOCKS_ADVANCING),
                 "%s: height %d of %d, but %s"
                         .formatted(
                                 this,
                                 network.height(),
                                 network.due(),
-                                operator.condition("BlocksAdvancing")));
+                                operator.condition(ConditionType.BLOCKS_ADVANCING)));
         simulation.require(!isFinal || !blocksCome, this + " stops nothing");
     }
 

@@ -6,6 +6,7 @@ import io.timecoin.node.core.event.NodeEvent;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.node.rules.RuleSettings;
 import io.timecoin.node.sync.BlockSource;
+import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.simulator.actor.OpenChain;
 import io.timecoin.simulator.actor.VirtualOperator;
 import io.timecoin.simulator.check.Simulation;
@@ -115,9 +116,12 @@ final class RegistrationScenarios {
                 Duration.ofMinutes(2),
                 () -> guests.stream().allMatch(chain::isStandby),
                 "both guests are standbys");
-        chain.await(() -> operator.isTrue("Scaled"), "Scaled is true without an endorsement");
+        chain.await(
+                () -> operator.isTrue(ConditionType.SCALED),
+                "Scaled is true without an endorsement");
         chain.runBlocks(6);
-        simulation.require(operator.isTrue("Scaled"), "Scaled is true only for a moment");
+        simulation.require(
+                operator.isTrue(ConditionType.SCALED), "Scaled is true only for a moment");
         simulation.require(chain.seats() == 4, "the guests' own endorsement gives them seats");
         guests.forEach(chain::seat);
         network.node(0).crash();
