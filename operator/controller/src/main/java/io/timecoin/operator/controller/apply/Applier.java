@@ -137,9 +137,10 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         }
     }
 
-    /** Whether the API server rejected the request definitively, so that a retry is pointless. */
+    /** Whether the API server refused the request for a cause that needs manual action. */
     public static boolean isRejection(KubernetesClientException e) {
-        return REJECTION_CODES.contains(e.getCode());
+        return REJECTION_CODES.contains(e.getCode())
+                || REFUSAL_TEXTS.stream().anyMatch(String.valueOf(e.getMessage())::contains);
     }
 
     /** Returns the API server's explanation, without the client's description of the request. */
@@ -149,8 +150,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
 
     /** Converts a rejection, which needs manual action, to an incident. Rethrows other errors for a retry. */
     static IncidentException toIncident(HasMetadata desired, KubernetesClientException e) {
-        if (!isRejection(e)
-                && REFUSAL_TEXTS.stream().noneMatch(String.valueOf(e.getMessage())::contains)) {
+        if (!isRejection(e)) {
             throw e;
         }
         return new IncidentException(
