@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Holds the typed calls to the OpenRPC document, to which the node's tests hold the node. */
+/** Checks the typed calls against the OpenRPC document. The node's tests check the node against the same document. */
 class CallsTest {
     private static final OpenRpc DOCUMENT = OpenRpc.read();
     private static final Hash TXID =
@@ -35,7 +35,7 @@ class CallsTest {
         assertThat(example(Calls.membershipChanges(0))).isEmpty();
         assertThat(example(Calls.rules()).inForce()).isPositive();
         assertThat(example(Calls.masternodes())).hasSize(1);
-        // The examples of these two are shortened.
+        // The examples of these two methods are abbreviated.
         assertThat(example(Calls.rawBlock(0).asJson()).isTextual()).isTrue();
         assertThat(example(Calls.genesis().asJson()).has("settings")).isTrue();
     }

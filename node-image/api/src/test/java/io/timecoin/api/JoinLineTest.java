@@ -32,7 +32,7 @@ class JoinLineTest {
         assertThat(JoinLine.parse(several.toString())).isEqualTo(several);
     }
 
-    /** Each with LINE where the text stands. */
+    /** LINE is the placeholder for the join string. */
     @ParameterizedTest
     @ValueSource(
             strings = {

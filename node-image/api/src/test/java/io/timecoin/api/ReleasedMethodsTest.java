@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Every released method takes what it took and answers what it answered; new ones may stand beside. */
+/** Every released method keeps its parameters and result fields. New ones may be added. */
 class ReleasedMethodsTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/methods.txt");
 

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** A file to which nothing can be written. */
+/** An output stream on which every write fails. */
 public final class FullDisk extends OutputStream {
     private FullDisk() {}
 
-    /** A program's output, redirected to such a file. */
+    /** A program's output, redirected to a full disk. */
     public static CheckedOutput output() {
         return new CheckedOutput(new FullDisk(), StandardCharsets.UTF_8);
     }

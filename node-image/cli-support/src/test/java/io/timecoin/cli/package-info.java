@@ -1,4 +1,4 @@
-/** Tests: What both programs share. */
+/** Tests of the code that both command-line programs share. */
 @NullMarked
 package io.timecoin.cli;
 

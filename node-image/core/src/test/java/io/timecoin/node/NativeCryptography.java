@@ -5,7 +5,7 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Gives tests the SHA-256 and AES that a node has. Java's own take half of a simulation's time under C1. It applies to every
+ * Installs the node's native SHA-256 and AES for tests, because Java's own take half of a simulation's time under C1. This applies to every
  * module that depends on these fixtures.
  */
 public final class NativeCryptography implements LauncherSessionListener {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deposits and new addresses of a wallet that was put back from a copy, and cursors after a rewind. */
+/** Deposits and new addresses of a wallet restored from a backup, and cursors after a rewind. */
 class DepositsTest {
     private static final String TXID = "ab".repeat(32);
     private static final String BLOCK = "07".repeat(32);

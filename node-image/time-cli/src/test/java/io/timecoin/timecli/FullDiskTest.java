@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A command whose output is lost fails, and says what has happened nevertheless. */
+/** A command that cannot write its output fails, but still reports what it did. */
 class FullDiskTest {
     private static final String RECEIVER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
     private static final String LOST =

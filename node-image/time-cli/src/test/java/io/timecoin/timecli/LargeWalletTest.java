@@ -172,7 +172,7 @@ class LargeWalletTest {
         assertThat(shell.err()).contains("does not list collateral");
     }
 
-    /** Newest first: the reward of height n comes at noon of day n. */
+    /** Lists rewards newest first. The reward of height n arrives at noon on day n. */
     private String dailyRewards(JsonNode parameters) {
         if (!parameters.path(0).toString().contains(shell.address())) {
             return "{\"transfers\":[],\"complete_from\":0}";

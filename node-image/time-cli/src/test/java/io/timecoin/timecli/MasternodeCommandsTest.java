@@ -141,7 +141,7 @@ class MasternodeCommandsTest {
         assertThat(shell.err()).contains("mine keeps its seat until the others have a live quorum");
     }
 
-    /** The node that is asked is the first of those that run. */
+    /** The queried node is the first of the running ones. */
     private void chain(int rules, int voters, int... running) {
         shell.node()
                 .status(

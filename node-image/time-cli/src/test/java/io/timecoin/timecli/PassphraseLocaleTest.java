@@ -14,9 +14,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads a passphrase in a process whose locale has no letters beyond ASCII, as in a container or a service. */
+/** Reads a passphrase in a process with an ASCII-only locale, as in a container or a service. */
 class PassphraseLocaleTest {
-    /** "schöne Grüße 漢" in UTF-8, for {@code printf}: the encoding of this process does not matter. */
+    /** "schöne Grüße 漢" as UTF-8 escapes for {@code printf}, independent of this process's encoding. */
     private static final String OCTAL = "sch\\303\\266ne Gr\\303\\274\\303\\237e \\346\\274\\242";
 
     private static final char[] PASSPHRASE = "schöne Grüße 漢".toCharArray();

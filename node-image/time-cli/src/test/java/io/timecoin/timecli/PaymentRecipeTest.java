@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipe of accepting-payments.md keeps whole lines only, when the disk fills up in the middle of one. */
+/** The script in accepting-payments.md leaves no partial line when the disk fills up during a write. */
 class PaymentRecipeTest {
     private static final Pattern SCRIPT = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 

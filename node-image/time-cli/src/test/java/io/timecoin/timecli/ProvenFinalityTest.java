@@ -51,7 +51,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A network of three masternodes to which a fourth came with block 1, and a transaction that the four made final. */
+/** A network of three masternodes that a fourth joined in block 1, and a transaction that the four made final. */
 class ProvenFinalityTest {
     private static final Ed25519 KEYS = new Ed25519();
     private static final List<Signer> SIGNERS =
@@ -210,7 +210,7 @@ class ProvenFinalityTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /** Approvals of the payment alone, in the set 1. */
+    /** Certifies the payment in set 1, with approvals that cover only this payment. */
     private void certify(List<Signer> approvers) {
         Hash root = Sha256.hash(Bytes.of((byte) 0), TXID.bytes());
         Bytes message =

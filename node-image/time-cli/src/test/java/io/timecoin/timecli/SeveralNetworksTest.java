@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Asks on a machine where two networks run. */
+/** Runs commands on a machine with two running networks. */
 class SeveralNetworksTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Path folder;
@@ -94,7 +94,7 @@ class SeveralNetworksTest {
         return printed.toString(StandardCharsets.UTF_8);
     }
 
-    /** A network of one node, which this process stands for. */
+    /** Creates a network of one node, which this process simulates. */
     private StubNode run(String name) throws IOException {
         Genesis genesis =
                 new Genesis(

@@ -21,8 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Answers JSON-RPC over plain requests with what a test has prepared, and keeps what it was asked. It has no WebSockets, like
- * a node behind some proxies.
+ * Answers JSON-RPC over HTTP with prepared responses, and records the calls. Like a node behind some proxies, it has no WebSocket support.
  */
 final class StubNode implements AutoCloseable {
     static final String SECRET = "a secret of the stub node";
@@ -43,7 +42,7 @@ final class StubNode implements AutoCloseable {
     StubNode() throws IOException {
         server = new StubServer(this::serve);
         server.route("/status", exchange -> StubServer.respond(exchange, 200, status.get()));
-        // As a node of 1.0.0 does, until a test prepares an answer.
+        // Behave like a 1.0.0 node until a test prepares a response.
         for (String method : List.of("getrules", "listtransfers", "getmasternode", "getrecovery")) {
             refuse(method, "{\"code\":-32601,\"message\":\"no such method\"}");
         }
@@ -59,21 +58,25 @@ final class StubNode implements AutoCloseable {
     }
 
     /**
-     * @param method alone, or as {@code method[params]} for one call of it
-     * @param json of the result
+     * Prepares a result.
+     *
+     * @param method a method name, or {@code method[params]} for one specific call
+     * @param json the result
      */
     void answer(String method, String json) {
         errors.remove(method);
         results.put(method, _ -> json);
     }
 
-    /** @param json makes the result of the parameters */
+    /**
+     * @param json computes the result from the parameters
+     */
     void answerWith(String method, Function<JsonNode, String> json) {
         errors.remove(method);
         results.put(method, json);
     }
 
-    /** From now on {@code GET /status} answers with this JSON. */
+    /** Sets the response to {@code GET /status}. */
     void status(String json) {
         status(() -> json);
     }
@@ -82,7 +85,7 @@ final class StubNode implements AutoCloseable {
         status = json;
     }
 
-    /** From now on every transaction is accepted and has this state. */
+    /** Accepts every transaction and reports it in this state. */
     void acceptAs(String state) {
         answer("sendrawtransaction", "\"" + Hash.ZERO + "\"");
         answerWith(
@@ -92,7 +95,7 @@ final class StubNode implements AutoCloseable {
                                 .formatted(state, Bincode.encode(submitted().getLast()).toHex()));
     }
 
-    /** Each transaction that was submitted, once. */
+    /** The distinct submitted transactions. */
     List<Transaction> submitted() {
         return calls.stream()
                 .filter(call -> call.startsWith("sendrawtransaction"))
@@ -106,8 +109,10 @@ final class StubNode implements AutoCloseable {
     }
 
     /**
+     * Prepares an error.
+     *
      * @param method as for {@link #answer(String, String)}
-     * @param json of the error
+     * @param json the error object
      */
     void refuse(String method, String json) {
         errors.put(method, json);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A wallet does not take a node that is behind, alone or on a dropped branch for the chain. */
+/** A wallet does not trust the chain of a node that is behind, isolated or on an abandoned fork. */
 class UnsyncedNodeTest {
     private static final String RECEIVER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
     private static final String SYNCING = status(false, "has not caught up with its peers");

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs commands with a new wallet and a stub node, and keeps what the last one has written. */
+/** Runs commands with a new wallet and a stub node, and captures the last command's output. */
 final class WalletShell implements AutoCloseable {
     private static final String PASSPHRASE = "correct horse";
 
@@ -52,7 +52,7 @@ final class WalletShell implements AutoCloseable {
         return node;
     }
 
-    /** The wallet's first. */
+    /** The wallet's first address. */
     String address() {
         return address;
     }
@@ -78,22 +78,22 @@ final class WalletShell implements AutoCloseable {
         err = stream(besides);
     }
 
-    /** As a program does. */
+    /** Runs a command non-interactively. */
     int run(String... arguments) {
         return execute(Optional.empty(), withNode(arguments));
     }
 
-    /** As a person does, who types this when asked. */
+    /** Runs a command interactively, with this answer to its prompt. */
     int typing(String answer, String... arguments) {
         return execute(Optional.of(answer), withNode(arguments));
     }
 
-    /** As a person does, without the options of a node. */
+    /** Runs a command interactively, without node options. */
     int watching(String... arguments) {
         return execute(Optional.of(""), List.of(arguments));
     }
 
-    /** As a program does, without the options of a node. */
+    /** Runs a command non-interactively, without node options. */
     int offline(String... arguments) {
         return execute(Optional.empty(), List.of(arguments));
     }

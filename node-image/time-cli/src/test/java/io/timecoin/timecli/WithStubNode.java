@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 
-/** A person with {@code time-cli}, a node, and no wallet yet. */
+/** Fixture: {@code time-cli} with a stub node and no wallet yet. */
 abstract class WithStubNode {
     static final String LEGACY_ADDRESS = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
     static final Genesis GENESIS =

@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs random payments, refusals, lost answers, crashes, retries, rival spends and restores against a model. A failure names
- * its seed.
+ * Runs random payments, refusals, lost responses, crashes, retries, conflicting spends and restores against a model. A failure reports its
+ * seed.
  */
 class AtMostOnceTest {
     private static final int STEPS = 80;
@@ -73,10 +73,10 @@ class AtMostOnceTest {
         private final List<Address> handedOut =
                 new ArrayList<>(MemoryNode.newWallet().addresses(0, 1));
 
-        /** Each recipient appears in one order only, so what it has received shows how often that was paid. */
+        /** Each recipient appears in only one order, so the amount received shows how often that order was paid. */
         private final List<Recipient> intended = new ArrayList<>();
 
-        /** The orders whose ids the present file can know. */
+        /** The orders whose ids the current wallet file can know. */
         private final List<Order> repeatable = new ArrayList<>();
 
         private final Set<Hash> reportedFailed = new HashSet<>();
@@ -186,7 +186,7 @@ class AtMostOnceTest {
             node.mint(handedOut.getLast(), random.nextLong(1, 100) * MemoryNode.TIME);
         }
 
-        /** The same keys on another machine, which goes for the coins that this wallet has just signed for. */
+        /** A wallet with the same keys on another machine tries to spend the coins that this wallet has just signed for. */
         private void spendElsewhere() throws NodeException {
             Set<OutPoint> reserved = file.wallet().reserved();
             Optional<Coin> target =
@@ -227,7 +227,8 @@ class AtMostOnceTest {
             file.close();
             restores++;
             file = WalletFile.create(path(), found, MemoryNode.PASSPHRASE, MemoryNode.CHEAP);
-            // A recovery phrase holds no ids. What the old file has signed may still become final.
+            // A recovery phrase holds no payment ids. Transactions that the old file signed may
+            // still become final.
             repeatable.clear();
         }
 
@@ -276,7 +277,7 @@ class AtMostOnceTest {
                             frozen.contains(coin.outpoint()) || reserved.contains(coin.outpoint()));
         }
 
-        /** Once the faults end, repeating each order pays it, unless a frozen coin holds it up. */
+        /** Once the faults end, repeating each order pays it, unless a frozen coin blocks it. */
         void finish() throws Exception {
             node.quorum(true);
             node.sleep(Holdings.FROZEN_AFTER.multipliedBy(2));

@@ -20,13 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * An exchange takes deposits and pays withdrawals through rewinds, old copies of its wallet, and nodes that lag or have pruned.
- * Its books equal the chain, or a command has failed with the reason. A failure names its seed.
+ * An exchange takes deposits and pays withdrawals despite rewinds, old wallet backups, and lagging or pruned nodes. Either its books match
+ * the chain, or a command has failed with the reason. A failure reports its seed.
  */
 class BooksMatchChainTest {
     private static final int STEPS = 60;
 
-    /** More than a run hands out, as the real gap is. */
+    /** Like the real gap limit, larger than the number of addresses that a run hands out. */
     private static final int GAP = STEPS;
 
     private final MemoryNode chain = new MemoryNode(RuleSet.NEWEST);
@@ -34,10 +34,10 @@ class BooksMatchChainTest {
     private final List<Wallet> copies = new ArrayList<>();
     private final List<Order> withdrawals = new ArrayList<>();
 
-    /** The withdrawals whose ids the present file knows. */
+    /** The withdrawals whose ids the current wallet file knows. */
     private final List<Order> repeatable = new ArrayList<>();
 
-    /** What customers have really paid, by height. */
+    /** The customers' actual deposits, by height. */
     private final NavigableMap<Long, Coin> paid = new TreeMap<>();
 
     private final List<Coin> books = new ArrayList<>();
@@ -177,7 +177,7 @@ class BooksMatchChainTest {
     private void putCopyBack() throws IOException {
         Wallet copy = pick(copies);
         file.update(_ -> copy);
-        // A copy may lack ids, so its owner repeats none.
+        // A backup may lack payment ids, so its owner repeats no orders.
         repeatable.clear();
     }
 

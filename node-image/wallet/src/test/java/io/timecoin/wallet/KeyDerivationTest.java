@@ -7,7 +7,7 @@ import io.timecoin.node.crypto.Bytes;
 import org.junit.jupiter.api.Test;
 
 class KeyDerivationTest {
-    /** Test vector 1 for Ed25519 of SLIP-0010. */
+    /** SLIP-0010 test vector 1 for Ed25519. */
     private static final Bytes SEED = Bytes.fromHex("000102030405060708090a0b0c0d0e0f");
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that the original node wrote. */
+/** Wallet files written by the reference node. */
 class LegacyWalletTest {
     private static final String KEYS =
             "0101010101010101010101010101010101010101010101010101010101010101"

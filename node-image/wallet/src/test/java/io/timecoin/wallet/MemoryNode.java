@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A network in memory, under a virtual clock, that checks transactions by the real rules and fails as a test tells it. */
+/** An in-memory network under a virtual clock. It validates transactions with the real rules, and injects the faults that a test sets. */
 final class MemoryNode implements WalletNode, ChainHistory, Pace {
     static final WalletCipher.Cost CHEAP = new WalletCipher.Cost(64, 1);
     static final char[] PASSPHRASE = "correct horse".toCharArray();
@@ -41,20 +41,20 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
     static final NetworkType NETWORK = NetworkType.TESTNET;
     static final Hash CHAIN = Hash.fromHex("5f".repeat(32));
 
-    /** What happens to one call. */
+    /** The fault injected into one call. */
     enum Fault {
         NONE,
         /** The call does not arrive. */
         UNREACHABLE,
-        /** The call has its effect, and the answer is lost. */
+        /** The call takes effect, but the response is lost. */
         LOST_ANSWER,
-        /** A submission is refused, and reaches the network later all the same. */
+        /** A submission is refused, but still reaches the network later. */
         BUSY,
-        /** The wallet's process dies just after the call had its effect. */
+        /** The wallet's process crashes just after the call takes effect. */
         CRASH
     }
 
-    /** The death of the wallet's process. */
+    /** Simulates a crash of the wallet's process. */
     static final class Crash extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -106,12 +106,12 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         return new Coin(outpoint, value, owner);
     }
 
-    /** Locks a coin for a rival that never reaches a quorum. */
+    /** Locks a coin for a conflicting transaction that never reaches a quorum. */
     void freeze(Coin coin) {
         holds.putIfAbsent(coin.outpoint(), new Hold.Spend(Hash.ZERO, now));
     }
 
-    /** All that final transactions have ever paid to an address. */
+    /** The total that final transactions have paid to an address. */
     long received(Address address) {
         return received.getOrDefault(address, 0L);
     }
@@ -124,7 +124,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         return finals.keySet();
     }
 
-    /** Lets delayed submissions arrive, and a quorum approve what it can. */
+    /** Delivers delayed submissions and, if there is a quorum, makes the pending transactions final. */
     void advance() {
         while (!delayed.isEmpty()) {
             accept(delayed.remove());
@@ -135,7 +135,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         }
     }
 
-    /** Drops the blocks above a height, and everything that is in no block. */
+    /** Drops the blocks above a height, and all transactions that are not in a block. */
     void rewind(int height) {
         List<Block> kept = List.copyOf(blocks.subList(0, height + 1));
         Stream.of(unspent, spentBy, holds, mempool, finals, received).forEach(Map::clear);
@@ -191,7 +191,7 @@ final class MemoryNode implements WalletNode, ChainHistory, Pace {
         }
     }
 
-    /** A submission that suffers no fault. */
+    /** Processes a submission without injecting a fault. */
     Optional<Refusal> accept(Transaction transaction) {
         if (mempool.containsKey(transaction.txid()) || isKept(transaction.txid())) {
             return Optional.empty();

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The published vectors of BIP-39, with its passphrase TREZOR. */
+/** The published BIP-39 test vectors, with their passphrase TREZOR. */
 class MnemonicTest {
     private static final String WORDS =
             "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon"
@@ -36,7 +36,7 @@ class MnemonicTest {
         assertThat(Mnemonic.parse(words)).isEqualTo(mnemonic);
     }
 
-    /** As they stand in files, on cards and in messages. */
+    /** Recovery phrases as they appear in files, on cards and in messages. */
     @ParameterizedTest
     @ValueSource(
             strings = {

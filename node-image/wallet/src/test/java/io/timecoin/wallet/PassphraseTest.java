@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PassphraseTest {
     private static final String PASSPHRASE = "schöne Grüße é漢";
 
-    /** As many bytes, and none of them ASCII where the right one has another. */
+    /** Has the same byte length as the correct passphrase, and differs from it only in non-ASCII bytes. */
     private static final String OTHER_LETTERS = "schäne Gräüe è語";
 
     private final Path file;
@@ -40,7 +40,7 @@ class PassphraseTest {
                 .isEqualTo(Passphrase.encode(PASSPHRASE.toCharArray()));
     }
 
-    /** Each file was made by version 1.0.0 in a process of that locale. */
+    /** Each file was created by version 1.0.0 in a process with that locale. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -79,7 +79,7 @@ class PassphraseTest {
         assertThat(Files.readAllBytes(file)).isEqualTo(before);
     }
 
-    /** Letters that were lost cannot be checked: who mistypes one must not lock the wallet with it. */
+    /** Characters that the old encoding lost cannot be verified, so a typo in one must not become the new passphrase. */
     @Test
     void whoIsNotCertainOfTheLettersChangesNothing() throws Exception {
         copy("locale-c");

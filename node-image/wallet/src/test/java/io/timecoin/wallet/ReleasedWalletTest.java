@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The file of a released wallet opens with all that it holds, and is kept. */
+/** A wallet file from a release opens with all its content, which is preserved. */
 class ReleasedWalletTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String PASSPHRASE = "released-main";

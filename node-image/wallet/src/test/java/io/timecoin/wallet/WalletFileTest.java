@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WalletFileTest {
-    /** Cheap, so that tests guess quickly. */
     private static final char[] PASSPHRASE = "correct horse".toCharArray();
 
     private static final Bytes SEED = Bytes.fromHex("01".repeat(32));

@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Asks a console through a socket: clients of the JDK write no Host and no Origin of one's own. */
+/** Sends requests to a console over a raw socket, because the JDK's clients do not allow custom Host and Origin headers. */
 final class Asking {
     static final String LOCAL = "Host: localhost:1";
 
@@ -20,7 +20,7 @@ final class Asking {
         }
     }
 
-    /** The whole answer to a request such as {@code GET /blocks}. */
+    /** The complete response to a request such as {@code GET /blocks}. */
     static Reply ask(Console console, String request, String... headers) throws IOException {
         try (Socket socket = open(console, request, headers)) {
             String answer =
@@ -33,7 +33,7 @@ final class Asking {
         }
     }
 
-    /** A connection on which the request was sent. */
+    /** Sends the request and returns the open connection. */
     static Socket open(Console console, String request, String... headers) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), console.address().getPort());
         OutputStream out = socket.getOutputStream();

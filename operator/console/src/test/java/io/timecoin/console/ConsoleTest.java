@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the console answers, and to whom. */
+/** The console's responses and access control. */
 class ConsoleTest {
     private static final String KEY = "a key";
 
@@ -200,7 +200,7 @@ class ConsoleTest {
         console = Console.start(network, 0, KEY, Clock.systemUTC());
     }
 
-    /** Once every masternode that runs has answered: on a busy machine that can take longer than the console waits. */
+    /** Retries until every running masternode has responded, which can exceed the console's timeout on a busy machine. */
     private JsonNode pairs() throws IOException {
         restartConsole();
         JsonNode pairs = Asking.ask(console, "GET /connections", LOCAL).json().path("pairs");
@@ -226,7 +226,7 @@ class ConsoleTest {
         network.unavailable.add("gold-00");
 
         JsonNode node = Asking.ask(console, "GET /", LOCAL).json().at("/masternodes/0");
-        // The console keeps a poll for a second, and one may have begun before.
+        // The console caches a poll for a second, and one may have started before the change.
         while (node.path("ready").asBoolean()
                 || node.path("reason").asText().contains("no answer within")) {
             node = Asking.ask(console, "GET /", LOCAL).json().at("/masternodes/0");

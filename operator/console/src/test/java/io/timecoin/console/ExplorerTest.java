@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Blocks, transactions and addresses as the console finds them. */
+/** Looking up blocks, transactions and addresses in the console. */
 class ExplorerTest {
     private static final String BLOCK = "aa".repeat(32);
     private static final String PAYMENT =

@@ -34,13 +34,13 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/** Masternodes that answer as if every pair were connected, but for those pairs that a test takes apart. */
+/** Masternodes that report every pair as connected, except the pairs that a test disconnects. */
 final class FakeNetwork implements WatchedNetwork, AutoCloseable {
     private final TreeMap<String, HttpServer> servers = new TreeMap<>();
     private final TreeSet<String> apart = new TreeSet<>();
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Results of calls to every masternode, by method and parameters, e.g. {@code getblock[7]}. */
+    /** The call results of all masternodes, keyed by method and parameters, such as {@code getblock[7]}. */
     final Map<String, String> results = new ConcurrentHashMap<>();
 
     final List<NetworkChange> changes = new ArrayList<>();
@@ -85,7 +85,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
         servers.values().forEach(HttpServer::start);
     }
 
-    /** A call has the result that a test gave it, or finds nothing. */
+    /** Returns the prepared result, or a not-found error. */
     private ObjectNode call(JsonNode request) {
         String call = request.path("method").asText() + request.path("params");
         ObjectNode answer = JSON.createObjectNode();
@@ -148,7 +148,7 @@ final class FakeNetwork implements WatchedNetwork, AutoCloseable {
         return NodeId.of(key(name)).toHex();
     }
 
-    /** The key with which a masternode signs. */
+    /** A masternode's public key. */
     static PublicKey key(String name) {
         return PublicKey.fromHex("%064x".formatted(name.hashCode()));
     }

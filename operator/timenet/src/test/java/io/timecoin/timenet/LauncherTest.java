@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the launcher in a small checkout, with a stand-in for Maven and for the JDK. */
+/** Runs the launcher in a minimal checkout, with stubs for Maven and the JDK. */
 class LauncherTest {
     private static final Path LAUNCHER = Path.of("../..", "timenet");
 
@@ -40,7 +40,7 @@ class LauncherTest {
             echo "locale $LC_ALL" >>"$CALLS"
             """;
 
-    /** Installs as conda does: {@code create -y -c CHANNEL -p FOLDER PACKAGE}. */
+    /** A stub with conda's syntax: {@code create -y -c CHANNEL -p FOLDER PACKAGE}. */
     private static final String PACKAGE_MANAGER =
             """
             #!/bin/sh
@@ -277,7 +277,7 @@ class LauncherTest {
                 .doesNotContain("apt-get");
     }
 
-    /** The launcher wants a JDK that no machine has. PATH holds basic programs and a stand-in for one package manager. */
+    /** Makes the launcher require a JDK that no machine has. PATH contains only basic programs and one stub package manager. */
     private Map<String, String> machineWithoutTools(String manager) throws IOException {
         script(
                 checkout.resolve("timenet"),

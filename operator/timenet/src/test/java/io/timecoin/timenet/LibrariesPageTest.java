@@ -18,7 +18,7 @@ import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of docs/libraries.md run as they stand there. */
+/** The examples in docs/libraries.md run as written. */
 class LibrariesPageTest {
     private static final Path PAGE = Path.of("../../docs/libraries.md");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -47,7 +47,7 @@ class LibrariesPageTest {
         }
     }
 
-    /** Runs code and gives what it prints. */
+    /** Runs code and returns its output. */
     private static String run(String code) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream before = System.out;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts behind {@code timenet test}, in a small repository and with a stand-in for Maven. */
+/** Runs the scripts behind {@code timenet test} in a minimal repository, with a stub for Maven. */
 class TestCommandTest {
     private static final String SKIPPED =
             """
@@ -194,7 +194,7 @@ class TestCommandTest {
                 .contains("Provide what these tests need:\na.TwoIT: no cluster\n");
     }
 
-    /** Writes a report as if the next run had. */
+    /** Writes a report with a future timestamp, as if the next run had written it. */
     private Path report(String testClass, String tests) throws IOException {
         Path report =
                 write(

@@ -1,4 +1,4 @@
-/** Tests: the command line as a whole. */
+/** Tests of the command line as a whole. */
 @NullMarked
 package io.timecoin.timenet;
 

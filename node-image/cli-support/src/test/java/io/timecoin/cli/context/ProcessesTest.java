@@ -63,7 +63,7 @@ class ProcessesTest {
         assertThat(Processes.findByCommandLine("node=" + folder + "/gold-1")).isEmpty();
     }
 
-    /** As the record reads once the clock is an hour ahead of what it was. */
+    /** The record as it appears after the system clock was set an hour ahead. */
     private static ProcessRecord clockSet(ProcessRecord record) {
         return new ProcessRecord(
                 record.pid(),

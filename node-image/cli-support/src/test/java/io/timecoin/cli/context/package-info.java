@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the command-line context. */
 @NullMarked
 package io.timecoin.cli.context;
 

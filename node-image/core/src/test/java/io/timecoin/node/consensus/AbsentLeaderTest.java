@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rounds whose leader is down cost neither a timeout nor a doubling. */
+/** A round whose leader is down neither waits for a timeout nor doubles it. */
 class AbsentLeaderTest extends OneHeight {
     @Test
     void anAbsentLeaderIsAnsweredWithNilAtOnce() {
@@ -47,7 +47,7 @@ class AbsentLeaderTest extends OneHeight {
                                 Duration.ofMillis(millis)));
     }
 
-    /** Two others are in that round already; the first leader stays silent. */
+    /** Two other members are already in that round, and the first leader stays silent. */
     private List<ConsensusEffect> skipTo(HeightConsensus node, int round) {
         prevote(node, round, Optional.empty(), second);
         return prevote(node, round, Optional.empty(), third);

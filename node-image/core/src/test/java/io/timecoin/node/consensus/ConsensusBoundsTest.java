@@ -62,7 +62,7 @@ class ConsensusBoundsTest {
     }
 
     @Test
-    void whatOneKeySignsOnlyGrows() { // crashes rather than sign twice
+    void whatOneKeySignsOnlyGrows() { // crashes rather than double-sign
         OwnMessages own = new OwnMessages(context, network.signers.getFirst());
         own.vote(3, VoteStep.PREVOTE, VoteTarget.NIL);
         own.vote(3, VoteStep.PRECOMMIT, VoteTarget.NIL);

@@ -135,7 +135,7 @@ abstract class OneHeight {
                         .toList());
     }
 
-    /** The members but the fourth of the rounds, in order of key. */
+    /** Indexes the members other than {@code fourth}, sorted by key. */
     Signer sorted(int index) {
         return network.signers.stream()
                 .filter(signer -> !signer.equals(fourth))

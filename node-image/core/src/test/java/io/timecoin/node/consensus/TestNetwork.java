@@ -160,7 +160,7 @@ final class TestNetwork {
                                 context.chainId(), context.height(), round, block, validRound)));
     }
 
-    /** The leader's new block of a round. */
+    /** The round leader's proposal of a new block. */
     Proposal proposal(HeightContext context, int round, Block block) {
         return proposal(
                 context, round, block, OptionalInt.empty(), List.of(), leader(context, round));

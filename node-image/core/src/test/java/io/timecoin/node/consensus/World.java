@@ -15,6 +15,6 @@ interface World {
     /** Whether the member crashes between two effects. */
     boolean crashesNow(SimulatedMember member);
 
-    /** Sees all effects, in order. */
+    /** Receives every effect, in order. */
     void observe(int member, ConsensusEffect effect);
 }

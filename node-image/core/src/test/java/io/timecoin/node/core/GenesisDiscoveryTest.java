@@ -54,7 +54,7 @@ class GenesisDiscoveryTest {
                 Optional.empty());
     }
 
-    /** A peer that connects, with these capabilities. */
+    /** Connects a peer with these capabilities. */
     private List<NodeEffect> connect(List<String> capabilities) {
         SpokenHandshake peer =
                 new SpokenHandshake(node(2, GENESIS.hash(), capabilities), signatures);

@@ -3,7 +3,7 @@ package io.timecoin.node.finality;
 import io.timecoin.node.finality.api.FinalityEffect;
 import io.timecoin.node.simulated.MemoryFinalityStore;
 
-/** Writes effects to a store, as a node does. */
+/** Applies effects to a store, as a node does. */
 final class Disks {
     private Disks() {}
 

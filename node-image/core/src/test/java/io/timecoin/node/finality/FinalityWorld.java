@@ -78,7 +78,7 @@ final class FinalityWorld {
                         .mapToObj(i -> keys.signer("approver " + i))
                         .toList();
         List<PublicKey> all = signers.stream().map(Signer::publicKey).toList();
-        // Who loses its store is one of those of whom fewer than a third may be faulty.
+        // A masternode that loses its store counts as faulty, and fewer than a third may be.
         int faulty = (size - 1) / 3 - (course == Course.REPLACED ? 1 : 0);
         sets = new SimulatedSets(all.subList(0, size), all.subList(0, faulty), keys);
         invariants = new FinalityInvariants(sets);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The lock handover as masternode 0 sees it. */
+/** The lock handover from the perspective of masternode 0. */
 class LockHandoverTest {
     private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class MempoolLimitsTest {
     private static final long SMALL_BLOCK = 256 * 1024;
 
-    /** Inputs of the largest sweep: one more exceeds 1,000,000 bytes. */
+    /** The input count of the largest sweep. One more would exceed 1,000,000 bytes. */
     private static final int MOST_INPUTS = 6_943;
 
     private final OneApprover world = new OneApprover();
@@ -83,7 +83,7 @@ class MempoolLimitsTest {
         assertThat(includable(SMALL_BLOCK, false)).isEqualTo(txids(chain.subList(26, 30)));
     }
 
-    /** The store lists them by txid, and more than 2,000 would not fit among the orphans. */
+    /** The store lists transactions by txid, not parents first, and at most 2,000 fit among the orphans. */
     @Test
     void aRestartRestoresALongChainWithoutWritingItAgain() {
         world.activate(RuleSet.THIRD);

@@ -74,7 +74,7 @@ final class OneApprover {
         return effects;
     }
 
-    /** Feeds an event and then the slices of a takeover, and returns all effects, which are written. */
+    /** Processes an event and all following slices of a takeover. Writes and returns their effects. */
     List<FinalityEffect> settle(Finality process, FinalityEvent event, Instant now) {
         FinalityEffect slice = new FinalityEffect.Arm(FinalityTimer.TAKEOVER, Duration.ZERO);
         List<FinalityEffect> last = store(process.step(event, now));
@@ -139,7 +139,7 @@ final class OneApprover {
         unspent.clear();
     }
 
-    /** Approvals of other masternodes, from the second on. */
+    /** Approvals from other masternodes, starting with the second. */
     List<ApprovalBatch> approvals(Transaction transaction, int others) {
         long set = sets.size() - 1L;
         return signers.stream()
@@ -156,7 +156,7 @@ final class OneApprover {
         beginSet(IntStream.range(0, size).boxed().toList());
     }
 
-    /** The same with the masternodes of these numbers. */
+    /** Starts a new set with the masternodes at these indexes, from the next block. */
     void beginSet(List<Integer> numbers) {
         sets.add(numbers);
     }

@@ -117,7 +117,7 @@ final class SimulatedSets {
         };
     }
 
-    /** Whether the honest voters and all of the faulty are a quorum. */
+    /** Whether these honest voters and all faulty ones together form a quorum. */
     boolean mayBeQuorum(long set, Set<PublicKey> honest) {
         Set<PublicKey> voters = new TreeSet<>(honest);
         MemberSet members = setOf(set);

@@ -59,7 +59,7 @@ class TransactionFaultsTest {
                 .anyMatch(FinalityEffect.Keep.class::isInstance);
     }
 
-    /** It would be of no use to anyone after a restart. */
+    /** A certificate without its transaction would be useless after a restart. */
     @Test
     void whoKeepsACertificateKeepsItsTransaction() {
         world.approvals(payment, 3).forEach(batch -> step(new FinalityEvent.Approved(batch)));

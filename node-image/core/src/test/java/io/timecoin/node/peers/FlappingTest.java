@@ -144,7 +144,7 @@ class FlappingTest {
         assertThat(secondsUntilDial() > 3).isEqualTo(named > 0);
     }
 
-    /** The reference node keeps the newest connection. Returns how many it accepted. */
+    /** Simulates a reference node, which keeps only the newest connection. Returns how many it accepted. */
     private static int pushEachOtherOut(List<RunningTable> nodes, int seconds) {
         int accepted = 0;
         for (int second = 0; second < seconds; second++) {
@@ -179,7 +179,7 @@ class FlappingTest {
         return secondsUntilDial(REFERENCE);
     }
 
-    /** Other addresses refuse their dials meanwhile. */
+    /** Dials to other addresses are refused in the meantime. */
     private long secondsUntilDial(PeerAddress address) {
         for (long seconds = 1; seconds <= 1_000; seconds++) {
             table.forgetEffects();

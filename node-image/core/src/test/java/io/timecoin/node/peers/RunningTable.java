@@ -89,7 +89,7 @@ public final class RunningTable {
         return open(Direction.INBOUND, PeerAddress.parse(remote));
     }
 
-    /** The dialled connection is open. */
+    /** Opens an outbound connection. */
     public ConnectionId connected(PeerAddress dialled) {
         return open(Direction.OUTBOUND, dialled);
     }

@@ -79,7 +79,7 @@ final class SimulatedLink {
         }
     }
 
-    /** One side ends the connection; the other sees it after everything that was sent before. */
+    /** Closes one side. The other side notices after it has received all earlier messages. */
     void close(End from, String reason) {
         from.open = false;
         from.node.forget(from);

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Records and their signing, on a chain of four voters that halted at its genesis. */
+/** Recovery records and their signatures, on a chain of four voters that halted at its genesis. */
 class RecoveryTrackerTest {
     private final StubSignatures keys = new StubSignatures();
     private final List<Signer> voters =

@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of coordinated shutdown. */
 @NullMarked
 package io.timecoin.node.shutdown;
 

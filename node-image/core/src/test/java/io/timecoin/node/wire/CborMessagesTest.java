@@ -87,7 +87,7 @@ class CborMessagesTest {
         assertThat(((Parsed.Refused) parsed).fault()).isEqualTo(LineFault.TOO_LONG);
     }
 
-    /** A map with the name and its content. */
+    /** A CBOR map from the message name to its content. */
     private static byte[] message(String name, String content) {
         String length = "%02x".formatted(0x60 + name.length());
         return Bytes.fromHex(TAG + "a1" + length + Bytes.utf8(name).toHex() + content).toArray();

@@ -100,7 +100,7 @@ class GoldenLinesTest {
                 .map(one -> Arguments.of(text(one, "name"), text(one, "line")));
     }
 
-    /** Without those lines that a test client sent to see how the reference refuses them. */
+    /** Excludes the invalid lines that a test client sent to see how the reference node rejects them. */
     private static Stream<String> capturedMessages() {
         return Vectors.list("transcripts.json", "transcripts")
                 .flatMap(transcript ->

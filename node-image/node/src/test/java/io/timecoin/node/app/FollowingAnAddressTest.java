@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A shop follows its address on a real node: by notices while it is connected, and by cursor after it was away. */
+/** A shop tracks its address on a real node: through notifications while connected, and with a cursor after a disconnect. */
 class FollowingAnAddressTest {
     private static final String SHOP = "TIME0K8Tu1H8UT9itEWmxNQfzPAq1SU3zUDj3b";
     private static final String BYSTANDER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** docs/metrics.md lists all meters of a node, and dashboard and alerts ask for none that does not exist. */
+/** docs/metrics.md lists every node metric, and the dashboard and alerts query only metrics that exist. */
 class MetricsDocumentTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern HELP = Pattern.compile("# HELP (\\S+)(.*)");
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
     private static final Pattern METER = Pattern.compile("time_node_[a-z_]+");
 
-    /** What Prometheus adds to the names of histograms. */
+    /** The suffixes that Prometheus adds to histogram names. */
     private static final Pattern PARTS = Pattern.compile("_(bucket|count|sum)$");
 
     @TempDir private Path directory;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A DNS in which the host of every name comes to be and then moves, and a program that looks one up after the node's own
- * preparations: the platform decides once for each process whether it keeps names.
+ * A DNS resolver in which every name is first unknown, then resolves, then changes its address. Its main method looks up a name after the
+ * node's own setup, in a separate process because the JVM fixes its DNS cache policy once.
  */
 public final class MovedNames extends InetAddressResolverProvider {
     private static final List<String> ADDRESSES = List.of("", "127.0.0.1", "127.0.0.2");

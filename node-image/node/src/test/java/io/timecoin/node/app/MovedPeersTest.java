@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers whose names lead elsewhere than a moment ago. */
+/** Peers whose DNS names change their address. */
 class MovedPeersTest {
     @Test
     void aNameIsLookedUpAnewEachTime(@TempDir Path services) throws Exception {

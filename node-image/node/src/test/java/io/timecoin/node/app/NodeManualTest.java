@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.MissingParameterException;
 
-/** Every command of a node that the manual names is one. */
+/** Every node command in the manual exists. */
 class NodeManualTest {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 

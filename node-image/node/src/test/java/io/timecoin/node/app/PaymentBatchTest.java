@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The client's batches on a real node. */
 class PaymentBatchTest {
-    /** As many as a batch holds, which is more than a node keeps open. */
+    /** A full batch, which is more payments than a node keeps in flight. */
     private static final int PAYMENTS = 100;
 
     private final TestNode node;

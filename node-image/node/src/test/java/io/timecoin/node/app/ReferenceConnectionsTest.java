@@ -18,12 +18,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes of ours beside reference nodes, which {@code peers} names without an id (protocol.md, Reference nodes). */
+/** Interoperation with reference nodes, which {@code peers} lists without an id (protocol.md, Reference nodes). */
 class ReferenceConnectionsTest {
-    /** Lines above a few kilobytes are lost in parts by a busy reference node (protocol.md, Reference nodes). */
+    /** A busy reference node loses parts of lines longer than a few kilobytes (protocol.md, Reference nodes). */
     private static final int SHORT_LINE = 8_192;
 
-    /** All that a reference node has to hear: each of them it answers, or ignores without harm. */
+    /** The messages that a reference node may receive: it answers or safely ignores each of them. */
     private static final Set<String> HARMLESS =
             Set.of(
                     "Handshake",
@@ -81,7 +81,7 @@ class ReferenceConnectionsTest {
                         "time_node_peer_connected{direction=\"outbound\",encrypted=\"false\",peer=\"old\",version=\"reference\"} 1");
     }
 
-    /** What a reference node says of blocks by itself proves nothing. */
+    /** A reference node's claims about blocks carry no proof. */
     @Test
     void theProposalsVotesAndBlocksOfAReferenceNodeChangeNothing() throws Exception {
         startNodes(1);
@@ -100,7 +100,7 @@ class ReferenceConnectionsTest {
         assertThat(node.status().get("peers")).hasSize(1);
     }
 
-    /** Also while blocks are decided, and in answer to a question for more than a line may hold. */
+    /** This also holds while blocks are decided, and when it requests more than fits on one line. */
     @Test
     void aReferenceNodeHearsNothingThatHarmsIt() throws Exception {
         startNodes(4);

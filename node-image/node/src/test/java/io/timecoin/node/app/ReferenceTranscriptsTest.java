@@ -23,18 +23,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The conversations of {@code vectors/transcripts.json} once more, with a whole node in the place of the reference node
- * that was dialled. Where it answers otherwise, the test says why (protocol.md, Reference nodes).
+ * Replays {@code vectors/transcripts.json} against a real node in place of the dialled reference node. Where the responses differ, the test
+ * explains why (protocol.md, Reference nodes).
  */
 class ReferenceTranscriptsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final String EVERY_QUERY = "accepted_handshake_and_every_query";
 
-    /**
-     * The kinds of answers to questions that a reference node leaves open, or answers with its whole set of outputs
-     * however large, which this node does not.
-     */
+    /** This node's response types for requests that a reference node ignores, or answers with its entire UTXO set regardless of size. */
     private static final Map<String, List<String>> OTHERWISE =
             Map.of(
                     "\"GetGenesisHash\"", List.of("GenesisHashResponse"),
@@ -42,7 +39,7 @@ class ReferenceTranscriptsTest {
                     "\"GetUTXOStateHash\"", List.of(),
                     "\"GetUTXOSet\"", List.of());
 
-    /** What depends on the chain: of these only the form is the same. */
+    /** Responses that depend on the chain, of which only the structure is compared. */
     private static final Set<String> OF_THE_CHAIN =
             Set.of(
                     "PeersResponse",
@@ -57,7 +54,7 @@ class ReferenceTranscriptsTest {
     private final List<AutoCloseable> open = new ArrayList<>();
     private TestNode node;
 
-    /** One of four, so that its chain stays where that of the captured nodes was: at height 0. */
+    /** Starts one of four nodes, so that its chain stays at height 0 like that of the captured nodes. */
     @BeforeEach
     void aNodeWithoutAQuorum() throws Exception {
         node = TestNode.network(directory, 4).getFirst();
@@ -132,7 +129,7 @@ class ReferenceTranscriptsTest {
         assertThat(voice.hearAll()).isEqualTo(transcript.ofNode());
     }
 
-    /** The lines of the transcripts in which a reference node dialled a listener that answered it. */
+    /** Replays the transcripts in which a reference node dialled a listener that responded. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -157,7 +154,7 @@ class ReferenceTranscriptsTest {
         assertThat(heard).hasSize(2 + nonces(ofReference, "Ping").size());
     }
 
-    /** The reference does not look at the name, and nodes of other networks join. */
+    /** The reference node ignores the network name, so nodes of other networks can join it. */
     @Test
     void anInventedNetworkIsRefused() throws Exception {
         ReferenceVoice voice = dial();
@@ -167,7 +164,7 @@ class ReferenceTranscriptsTest {
         assertThat(voice.hear()).isEmpty();
     }
 
-    /** One such line ends the handshake, but does not keep away whoever shares the address. */
+    /** An invalid line ends the handshake, but does not ban other peers at the same address. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -185,7 +182,7 @@ class ReferenceTranscriptsTest {
         assertThat(neighbour.hearAll()).hasSize(2);
     }
 
-    /** The reference stops to read and leaves the connection half open. */
+    /** The reference node stops reading and leaves the connection half open. */
     @Test
     void invalidTextClosesTheConnectionInBothDirections() throws Exception {
         ReferenceVoice before = dial();
@@ -199,7 +196,7 @@ class ReferenceTranscriptsTest {
         assertThat(after.hear()).isEmpty();
     }
 
-    /** The reference keeps one connection of an address, and answers on the wrong one. */
+    /** The reference node keeps one connection per address, and responds on the wrong one. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -219,7 +216,7 @@ class ReferenceTranscriptsTest {
         assertThat(second.hearAll()).isEmpty();
     }
 
-    /** A line that was cut off is none: the reference takes it for whole. */
+    /** The reference node treats a truncated line as complete. */
     @Test
     void aLineWithoutItsEndIsNotTakenForAMessage() throws Exception {
         ReferenceVoice voice = dial();
@@ -261,7 +258,7 @@ class ReferenceTranscriptsTest {
         return kinds;
     }
 
-    /** The captured answers without those that this node does not give. */
+    /** The captured responses, except those that this node deliberately does not give. */
     private static List<String> kept(Transcript.Exchange exchange) {
         return OTHERWISE.containsKey(exchange.said().getLast()) ? List.of() : exchange.answers();
     }
@@ -274,7 +271,7 @@ class ReferenceTranscriptsTest {
         }
     }
 
-    /** Pongs carry the clock of who answers. */
+    /** Pongs carry the responder's clock. */
     private static String withoutTime(String line) throws IOException {
         JsonNode message = JSON.readTree(line);
         if (message.path("Pong") instanceof ObjectNode pong) {
@@ -284,7 +281,7 @@ class ReferenceTranscriptsTest {
         return line;
     }
 
-    /** The same fields in the same order, and the same types in them. */
+    /** Asserts the same fields, in the same order and with the same types. */
     private static void assertForm(JsonNode theirs, JsonNode ours) {
         assertThat(ours.getNodeType())
                 .as("%s for %s", ours, theirs)

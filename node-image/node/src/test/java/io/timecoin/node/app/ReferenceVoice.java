@@ -15,14 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The end of a connection where a reference node is: it says captured lines and keeps what it hears. */
+/** Plays the reference node's end of a connection: sends captured lines and reads the replies. */
 final class ReferenceVoice implements AutoCloseable {
     static final String HANDSHAKE =
             "{\"Handshake\":{\"magic\":[84,73,77,69],\"protocol_version\":1,\"network\":\"mainnet\"}}";
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Far above what any answer takes on a busy machine. */
+    /** Far longer than any response takes on a busy machine. */
     private static final int PATIENCE_MILLIS = 60_000;
 
     private final Socket socket;
@@ -39,7 +39,7 @@ final class ReferenceVoice implements AutoCloseable {
         return new ReferenceVoice(new Socket(node.getAddress(), node.getPort()));
     }
 
-    /** Says a line as it was captured: without its end. */
+    /** Sends a captured line and appends the newline. */
     void say(String line) throws IOException {
         write(line + "\n");
     }
@@ -56,7 +56,7 @@ final class ReferenceVoice implements AutoCloseable {
         socket.shutdownOutput();
     }
 
-    /** The next line, or nothing once the node has closed. */
+    /** The next line, or empty once the node has closed the connection. */
     Optional<String> hear() throws IOException {
         try {
             return Optional.ofNullable(reader.readLine());
@@ -65,7 +65,7 @@ final class ReferenceVoice implements AutoCloseable {
         }
     }
 
-    /** All that the node says until it has answered a ping that is sent now. */
+    /** Sends a ping and returns every line received before its pong. */
     List<String> hearAll() throws IOException {
         long nonce = ++probes;
         say("{\"Ping\":{\"nonce\":" + nonce + ",\"timestamp\":1}}");
@@ -79,7 +79,7 @@ final class ReferenceVoice implements AutoCloseable {
         }
     }
 
-    /** Hears until the node asks for a sign of life, and gives it. */
+    /** Reads until the node sends a ping, and answers it. */
     List<String> hearAndAnswerPing() throws IOException {
         List<String> heard = new ArrayList<>();
         for (Optional<String> line = hear(); ; line = hear()) {
@@ -93,10 +93,7 @@ final class ReferenceVoice implements AutoCloseable {
         }
     }
 
-    /**
-     * The first line of a node of ours that dials: that of a reference node with one field more (protocol.md, Reference
-     * nodes).
-     */
+    /** Reads a dialling node's first line, which is the reference handshake plus one field (protocol.md, Reference nodes). */
     String hearHandshake() throws IOException {
         String line = hear().orElseThrow();
         JsonNode handshake = JSON.readTree(line).path("Handshake");
@@ -107,7 +104,7 @@ final class ReferenceVoice implements AutoCloseable {
         return line;
     }
 
-    /** The name of the message in a line. */
+    /** The message type of a line. */
     static String kind(String line) throws IOException {
         JsonNode message = JSON.readTree(line);
         return message.isTextual() ? message.textValue() : message.fieldNames().next();

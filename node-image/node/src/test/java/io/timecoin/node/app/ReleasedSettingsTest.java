@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Every released setting, command, exit code and meter of a node is there; new ones may stand beside. */
+/** Every released node setting, command, exit code and metric still exists. New ones may be added. */
 class ReleasedSettingsTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/settings.txt");
     private static final Path METERS = Path.of("../../docs/metrics.md");
@@ -26,7 +26,7 @@ class ReleasedSettingsTest {
             today.add("setting " + setting.key() + " or " + setting.variable());
         }
         addCommands(Main.commandLine());
-        // Another test holds this page to what a node exports.
+        // Another test checks this page against the metrics that a node exports.
         List<String> meters = Files.readAllLines(METERS);
         meters.stream()
                 .filter(line -> line.startsWith("| `time_node_"))

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One {@code node.yaml} as editors, shells, web pages and people write it: the same settings, or the cause. */
+/** The same {@code node.yaml} as saved by different editors, shells and web pages yields the same settings or a clear error. */
 class SavedSettingsTest {
     private static final String SETTINGS =
             """

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/node-settings.md lists every setting with what counts without it. */
+/** docs/node-settings.md lists every setting with its default. */
 class SettingsPageTest {
     private static final Path PAGE = Path.of("../../docs/node-settings.md");
     private static final String BEGIN = "<!-- settings -->\n";

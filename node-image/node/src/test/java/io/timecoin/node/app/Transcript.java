@@ -11,9 +11,9 @@ record Transcript(List<JsonNode> events) {
     private static final String NODE = "node_to_client";
 
     /**
-     * Lines that one side said without waiting, and what the other said until the next of them.
+     * Consecutive lines from one side, and the other side's replies to them.
      *
-     * @param answers without broadcasts, which come in their own time
+     * @param answers excludes broadcasts, whose timing is independent
      */
     record Exchange(List<String> said, List<String> answers) {}
 
@@ -26,12 +26,12 @@ record Transcript(List<JsonNode> events) {
                 .orElseThrow();
     }
 
-    /** What the client said, line by line. */
+    /** The lines that the client sent. */
     List<String> ofClient() {
         return lines(CLIENT);
     }
 
-    /** What the node said, line by line. */
+    /** The lines that the node sent. */
     List<String> ofNode() {
         return lines(NODE);
     }
@@ -43,7 +43,7 @@ record Transcript(List<JsonNode> events) {
                         event.path("event").asText().startsWith("connection closed by node"));
     }
 
-    /** Questions of the client with the node's answers, in order. */
+    /** The client's requests with the node's responses, in order. */
     List<Exchange> exchanges() {
         List<Exchange> exchanges = new ArrayList<>();
         boolean asking = false;

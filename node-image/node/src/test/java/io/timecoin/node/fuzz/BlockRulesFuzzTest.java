@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Blocks that are almost right. */
+/** Fuzzes validation with slightly corrupted blocks. */
 @Tag("fuzz")
 class BlockRulesFuzzTest {
     private static final int MAX_CHANGES = 16;
@@ -52,7 +52,9 @@ class BlockRulesFuzzTest {
                     new TransactionRules(GENESIS.type(), GENESIS.hash(), (_, _, _) -> false));
     private static final Block RIGHT = BlockBuilder.next(GENESIS, TIP, GENESIS.memberSet());
 
-    /** On an empty pool one block may follow, under the present or the next rule set. The rules never throw over another. */
+    /**
+     * With an empty mempool, the only valid next block is the one of the current or next rule set. No other block makes the rules throw.
+     */
     @FuzzTest(maxDuration = "30m")
     void aChangedBlockIsInvalidForAReason(FuzzedDataProvider data) {
         byte[] image = Bincode.encode(RIGHT).toArray();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 class MessageFuzzTest {
     private static final MessageCodec CODEC = new MessageCodec();
 
-    /** What is taken for a message is one: written and read again, as JSON or as CBOR, it is the same. */
+    /** Every accepted message survives a round trip through both JSON and CBOR. */
     @FuzzTest(maxDuration = "30m")
     void anyLineIsAMessageOrIsRefusedWithAReason(byte[] line) {
         switch (CODEC.parse(line)) {

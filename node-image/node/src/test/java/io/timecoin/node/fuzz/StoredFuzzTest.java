@@ -11,7 +11,7 @@ import io.timecoin.node.crypto.Bytes;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 
-/** Binary images from the disk: each is exactly what would be written, or refused. */
+/** Each stored binary value is either rejected or re-encodes to exactly the same bytes. */
 @Tag("fuzz")
 class StoredFuzzTest {
     @FuzzTest(maxDuration = "30m")

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
-/** Spends that are almost right. */
+/** Fuzzes validation with slightly corrupted transactions. */
 @Tag("fuzz")
 class TransactionRulesFuzzTest {
     private static final int MAX_CHANGES = 16;
@@ -50,7 +50,7 @@ class TransactionRulesFuzzTest {
         return new TxOutput(value, Bytes.utf8(address));
     }
 
-    /** The owner signed every byte, so nobody can change one. */
+    /** The owner's signature covers every byte, so any change invalidates the transaction. */
     @FuzzTest(maxDuration = "30m")
     void aChangedSpendIsInvalidForAReason(FuzzedDataProvider data) {
         byte[] image = Bincode.encode(RIGHT).toArray();

@@ -8,7 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** Catches the lines of one logger as a person would read them, without their times. */
+/** Captures one logger's formatted lines, without timestamps. */
 public final class RecordedLog implements AutoCloseable {
     private final Logger logger;
     private final Level levelBefore;

@@ -11,7 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Passes one connection on byte by byte, and keeps a copy of both directions. */
+/** A proxy for one connection that records the traffic in both directions. */
 final class Eavesdropper implements AutoCloseable {
     private static final int CHUNK = 4_096;
 
@@ -26,7 +26,7 @@ final class Eavesdropper implements AutoCloseable {
         return new PeerAddress("127.0.0.1", server.getLocalPort());
     }
 
-    /** Everything that passed so far, each byte a character. */
+    /** The traffic so far, with one character per byte. */
     String overheard() {
         return copy.toString(ISO_8859_1);
     }
@@ -52,7 +52,7 @@ final class Eavesdropper implements AutoCloseable {
                 out.write(chunk, 0, read);
             }
         } catch (IOException ended) {
-            // One of the two has closed.
+            // One side has closed the connection.
         }
     }
 

@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Connections of nodes that encrypt, of some that do not, and of who stands between them. */
+/** Connections between nodes with and without encryption, and through a man in the middle. */
 class EncryptedSocketsTest {
     private static final int MEMBERS = 4;
     private static final String REFERENCE_HANDSHAKE =
@@ -190,7 +190,7 @@ class EncryptedSocketsTest {
         other.send(in.id(), ready);
         one.handshakeDone(out.id(), WireLimits.LINE_BYTES, Encoding.JSON);
         one.send(out.id(), ready);
-        // What comes after handshakeDone tells that it has been done.
+        // A message received after handshakeDone proves that the call has taken effect.
         assertThat(ofOne.nextMessage()).isEqualTo(ready);
         assertThat(ofOther.nextMessage()).isEqualTo(ready);
 
@@ -284,7 +284,7 @@ class EncryptedSocketsTest {
         try {
             peer.getInputStream().readAllBytes();
         } catch (SocketException reset) {
-            // Closed is closed.
+            // A reset also counts as closed.
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** Bytes in pieces of any length: however they come, the same messages come out. */
+/** The decoder yields the same messages however the input is split into chunks. */
 @Tag("fuzz")
 class FramingFuzzTest {
     private static final int MAX_PIECE = 6_000;
@@ -49,7 +49,7 @@ class FramingFuzzTest {
         channel.finishAndReleaseAll();
     }
 
-    /** Random bytes, or one byte many times, which reaches the limits with little input. */
+    /** Returns random bytes, or a run of one byte, which reaches the limits with little fuzzer input. */
     private static byte[] piece(FuzzedDataProvider data) {
         if (data.consumeBoolean()) {
             byte[] run = new byte[data.consumeInt(0, MAX_PIECE)];
@@ -59,7 +59,7 @@ class FramingFuzzTest {
         return data.consumeBytes(MAX_PIECE);
     }
 
-    /** All messages of a stream that is there as a whole, up to one that is too long. */
+    /** Splits a complete stream into messages, stopping at the first one that is too long. */
     private static List<Bytes> messages(ByteBuffer stream, boolean afterHandshake) {
         List<Bytes> messages = new ArrayList<>();
         int length = 0;
@@ -79,7 +79,7 @@ class FramingFuzzTest {
         return messages;
     }
 
-    /** Goes behind the header; -1 where the message is not there or too long. */
+    /** Advances past the header. Returns -1 if the message is incomplete or too long. */
     private static int markedLength(ByteBuffer stream) {
         if (stream.remaining() < Framing.HEADER_BYTES) {
             return -1;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Raw peers on real sockets that lie about who they are, or use what they are allowed to the full. */
+/** Raw peers on real sockets that forge their identity or exhaust their limits. */
 class HostileIdentitiesTest {
     private static final String GARBAGE = "{\"Ping\":{\n";
 
@@ -152,7 +152,7 @@ class HostileIdentitiesTest {
                                     storm.say(questions);
                                 }
                             } catch (IOException ended) {
-                                // The node or the test has had enough.
+                                // The node or the test closed the connection.
                             }
                         });
 
@@ -210,7 +210,7 @@ class HostileIdentitiesTest {
                 node.listenAddress());
     }
 
-    /** Shows one key and signs with another. */
+    /** Presents one key and signs with another. */
     private record Claimed(PublicKey publicKey, Signer real) implements Signer {
         @Override
         public Signature sign(Bytes message) {

@@ -29,17 +29,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Raw bad peers on real sockets. One in the guise of a reference node is ready after a single line. */
+/** Misbehaving raw peers on real sockets. A peer that poses as a reference node completes its handshake with one line. */
 class HostileSocketsTest {
     private static final String HANDSHAKE =
             "{\"Handshake\":{\"magic\":[84,73,77,69],\"protocol_version\":1,\"network\":\"mainnet\"}}\n";
     private static final String PING = "{\"Ping\":{\"nonce\":7,\"timestamp\":1795206043}}\n";
     private static final String ACK = "{\"Ack\":{\"message_type\":\"Handshake\"}}";
 
-    /** Far above every deadline of the nodes here, so that only a hang meets it. */
+    /** Far longer than any node deadline here, so that only a hang reaches it. */
     private static final int PATIENCE_MILLIS = 25_000;
 
-    /** Between two bytes of a slow writer: many in each of the node's deadlines. */
+    /** The delay between a slow writer's bytes, much shorter than the node's deadlines. */
     private static final Duration PAUSE = Duration.ofMillis(10);
 
     private static final PeerSettings IMPATIENT =
@@ -232,7 +232,7 @@ class HostileSocketsTest {
         return new BufferedReader(new InputStreamReader(peer.getInputStream(), UTF_8));
     }
 
-    /** A byte now and then, until the node has had enough. */
+    /** Sends one byte at a time until the node closes the connection. */
     private static void trickleUntilClosed(Socket peer) throws Exception {
         Thread writer =
                 Thread.ofVirtual()
@@ -244,19 +244,19 @@ class HostileSocketsTest {
                                     Thread.sleep(PAUSE);
                                 }
                             } catch (IOException | InterruptedException closed) {
-                                // It is over.
+                                // The connection is closed.
                             }
                         });
         drain(peer);
         writer.interrupt();
     }
 
-    /** Reads until the node closes. */
+    /** Reads until the node closes the connection. */
     private static void drain(Socket peer) throws IOException {
         try {
             peer.getInputStream().readAllBytes();
         } catch (SocketException reset) {
-            // Closed is closed.
+            // A reset also counts as closed.
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A network that listens on this machine, with what it reports, and raw sockets to it. */
+/** Fixture: a peer network listening on loopback, its recorded events, and raw sockets to it. */
 abstract class ListeningNetwork {
     static final String PING = "{\"Ping\":{\"nonce\":1,\"timestamp\":2}}";
 
@@ -37,7 +37,6 @@ abstract class ListeningNetwork {
         networks.forEach(PeerNetwork::shutdown);
     }
 
-    /** Where it listens. */
     final InetSocketAddress address() {
         return address;
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Answers in the place of a node, encrypts with both sides, and passes on what it has read. */
+/** Impersonates a node, negotiates encryption with each side, and relays the decrypted messages. */
 final class ManInTheMiddle implements PeerNetworkListener, AutoCloseable {
     private final PeerNetwork network =
             new PeerNetwork(
@@ -41,7 +41,7 @@ final class ManInTheMiddle implements PeerNetworkListener, AutoCloseable {
         return address;
     }
 
-    /** The names of all messages that it could read. */
+    /** The types of all messages that it could decrypt. */
     List<String> relayed() {
         return relayed;
     }

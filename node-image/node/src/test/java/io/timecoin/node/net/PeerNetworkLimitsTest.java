@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** What one peer may take of a node, and what happens to one that takes more. */
+/** Per-peer resource limits, and what happens to a peer that exceeds them. */
 class PeerNetworkLimitsTest extends ListeningNetwork {
     private static final int MAX_UNFINISHED_BYTES = 1 << 20;
 
@@ -118,7 +118,7 @@ class PeerNetworkLimitsTest extends ListeningNetwork {
         try (Socket slow = dial()) {
             ConnectionId id = heard.next(Opened.class).id();
             CountDownLatch queued = new CountDownLatch(1);
-            // More than the kernel's buffers take.
+            // More than fits in the kernel's buffers.
             Collections.nCopies(80, filler).forEach(message -> network.send(id, message));
             Collections.nCopies(10, vote).forEach(copy -> network.send(id, copy));
             network.send(id, new Ping(1, 2));

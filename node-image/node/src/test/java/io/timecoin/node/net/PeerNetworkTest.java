@@ -27,7 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How lines come and go, and how connections begin and end. */
+/** Sending and receiving lines, and opening and closing connections. */
 class PeerNetworkTest extends ListeningNetwork {
     @Test
     void aPeerThatDialsIsReportedWithItsAddressAndAFreshNonce() throws Exception {
@@ -139,8 +139,7 @@ class PeerNetworkTest extends ListeningNetwork {
             }
             assertThat(reader.readLine()).isNull();
 
-            // The connection that follows is the next that is heard of: the line that came too late
-            // is not.
+            // The next event is the new connection, which shows that the late line was dropped.
             write(peer, PING + "\n");
             try (Socket next = dial()) {
                 assertThat(heard.next(Opened.class).remote().port()).isEqualTo(next.getLocalPort());

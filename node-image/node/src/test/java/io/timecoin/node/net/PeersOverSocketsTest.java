@@ -176,7 +176,7 @@ class PeersOverSocketsTest {
                 && snapshot.peers().stream().allMatch(peer -> peer.pongs() > 0);
     }
 
-    /** Nothing is under way any more: all handshakes that begun have come to an end. */
+    /** Whether every handshake that began has finished. */
     private static boolean isAtRest(PeerCounters counters) {
         return counters.begun() == counters.completed() + counters.failed() + counters.refused();
     }

@@ -21,7 +21,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.Optional;
 
-/** A dialler that says what a test wants, line by line. */
+/** A dialling peer that the test controls line by line. */
 final class RawPeer implements AutoCloseable {
     private static final MessageCodec CODEC = new MessageCodec();
 
@@ -30,7 +30,9 @@ final class RawPeer implements AutoCloseable {
     private final Socket socket;
     private final BufferedReader reader;
 
-    /** @param nonce a byte that the whole nonce consists of */
+    /**
+     * @param nonce the byte that is repeated to form the nonce
+     */
     RawPeer(PeerAddress target, LocalNode self, SignatureVerifier verifier, int nonce)
             throws IOException {
         this.nonce = Bytes.fromHex("%02x".formatted(nonce).repeat(NodeHello.NONCE_LENGTH));
@@ -48,18 +50,18 @@ final class RawPeer implements AutoCloseable {
         say(new String(CODEC.encode(message), UTF_8) + "\n");
     }
 
-    /** Introduces itself; who the node says that it is, or nothing where it closes. */
+    /** Sends the opening message. Returns the node's claimed identity, or empty if it closes the connection. */
     Optional<NodeHello> introduce() throws IOException {
         say(handshake.opening(nonce));
         return hear().filter(Ack.class::isInstance).map(Ack.class::cast).flatMap(Ack::node);
     }
 
-    /** What proves the identity to a node that answered so. */
+    /** The message that proves this peer's identity to the node that sent this hello. */
     Ack proof(NodeHello node) {
         return handshake.proof(nonce, node);
     }
 
-    /** Completes the handshake; false if the node does not want it. */
+    /** Completes the handshake. Returns false if the node rejects it. */
     boolean join() throws IOException {
         Optional<NodeHello> node = introduce();
         if (node.isPresent()) {
@@ -80,7 +82,7 @@ final class RawPeer implements AutoCloseable {
         return false;
     }
 
-    /** The next message, or nothing once the node has closed. */
+    /** The next message, or empty once the node has closed the connection. */
     Optional<Message> hear() throws IOException {
         try {
             return Optional.ofNullable(reader.readLine())
@@ -92,10 +94,10 @@ final class RawPeer implements AutoCloseable {
         }
     }
 
-    /** Waits until the node closes. */
+    /** Waits until the node closes the connection. */
     void awaitEnd() throws IOException {
         while (hear().isPresent()) {
-            // What it still had to say does not matter.
+            // Discard the remaining messages.
         }
     }
 

@@ -14,11 +14,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps what the network reports, in order, for tests to wait for. */
+/** Records the network's events in order, so that tests can wait for them. */
 final class RecordingListener implements PeerNetworkListener {
     private static final long LIMIT_SECONDS = 30;
 
-    /** One report of the network. */
+    /** A recorded event. */
     sealed interface Heard {
         record Opened(ConnectionId id, Direction direction, PeerAddress remote, Bytes nonce)
                 implements Heard {}
@@ -38,12 +38,12 @@ final class RecordingListener implements PeerNetworkListener {
     private final Queue<Runnable> unhandled = new ConcurrentLinkedQueue<>();
     private volatile boolean busy;
 
-    /** Messages are not dealt with from now on. */
+    /** Stops handling messages. */
     void beBusy() {
         busy = true;
     }
 
-    /** Messages are dealt with again, those that wait first. */
+    /** Resumes handling messages, starting with the queued ones. */
     void workOff() {
         busy = false;
         for (Runnable next = unhandled.poll(); next != null; next = unhandled.poll()) {
@@ -87,14 +87,13 @@ final class RecordingListener implements PeerNetworkListener {
         heard.add(new Heard.NotDialled(address, reason));
     }
 
-    /** The next report, which must be of that kind. */
+    /** Waits for the next event and asserts its type. */
     <T extends Heard> T next(Class<T> kind) throws InterruptedException {
         Heard next = heard.poll(LIMIT_SECONDS, TimeUnit.SECONDS);
         assertThat(next).isInstanceOf(kind);
         return kind.cast(next);
     }
 
-    /** The message that comes next. */
     Message nextMessage() throws InterruptedException {
         return next(Heard.Received.class).message();
     }

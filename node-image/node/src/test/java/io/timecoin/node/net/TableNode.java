@@ -42,7 +42,7 @@ import java.util.function.Predicate;
 
 /** A peer table on real sockets, with one thread that owns it. */
 final class TableNode implements PeerNetworkListener, AutoCloseable {
-    /** Far above what anything here takes on a busy machine. */
+    /** Far longer than any step takes on a busy machine. */
     static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(2);
@@ -114,7 +114,7 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
         step(new PeerEvent.DialFailed(failed, reason));
     }
 
-    /** Waits until the table looks as the condition says. */
+    /** Waits until the table's snapshot satisfies the condition. */
     void await(Predicate<PeersSnapshot> condition) throws Exception {
         long end = System.nanoTime() + LIMIT.toNanos();
         while (!condition.test(snapshot())) {
@@ -133,7 +133,7 @@ final class TableNode implements PeerNetworkListener, AutoCloseable {
         try {
             owner.execute(() -> table.step(event, Instant.now()).forEach(this::perform));
         } catch (RejectedExecutionException closed) {
-            // The sockets outlive the table by a moment.
+            // The sockets briefly outlive the table.
         }
     }
 

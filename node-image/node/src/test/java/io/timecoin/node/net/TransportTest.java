@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clients of this machine alone: who listens at no address of its own is found by IPv4 and by IPv6. */
+/** A listener on the wildcard address accepts local clients over both IPv4 and IPv6. */
 class TransportTest {
     private final EventLoopGroup loop = Transport.best().newLoop("test");
 

@@ -45,9 +45,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One owner with one output, that of the first coinbase, and a real pool that follows the real rules. */
+/** A ledger with one owner, who has the first coinbase output, and a real mempool with the real rules. */
 public final class FakeMoney implements LedgerIndex, FinalityChain {
-    /** The address of the key whose seed is 32 times 01. */
+    /** The address of the key whose seed is 32 bytes of 0x01. */
     public static final String OWNER = "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm";
 
     public static final Transaction COINBASE = FakeNode.GENESIS.block().transactions().getFirst();
@@ -82,7 +82,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
         return Utxo.of(outpoint, new TxOutput(value, Bytes.utf8(OWNER)));
     }
 
-    /** From now on the owner has so many more outputs of one unit each, with no place in a block. */
+    /** Gives the owner this many extra outputs of one unit each, which belong to no block. */
     public void reward(int outputs) {
         rewards =
                 IntStream.range(0, outputs)
@@ -90,7 +90,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
                         .toList();
     }
 
-    /** Replaces the rewards by the collateral of a masternode. */
+    /** Replaces the rewards with a masternode's collateral. */
     OutPoint deposit() {
         OutPoint deposit = new OutPoint(Hash.ZERO, 0);
         Member member = new Member(JOINING, MasternodeTier.BRONZE, OWNER, "mine");
@@ -113,7 +113,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
                 List.of());
     }
 
-    /** From now on the outputs are read until {@link #finishReading}. */
+    /** Makes reads of the outputs block until {@link #finishReading}. */
     public void readSlowly() {
         finish = new CountDownLatch(1);
     }
@@ -202,12 +202,12 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
                 .toList();
     }
 
-    /** From now on the owner's history has a second transaction. */
+    /** Adds a second transaction to the owner's history. */
     public void addHistory() {
         history = List.of(history.getFirst(), new TransactionLocation(2, 0));
     }
 
-    /** From now on the coin is locked for a transaction that has left the mempool. */
+    /** Locks the coin for a transaction that has left the mempool. */
     public void lockFor(Hash txid) {
         lock = Optional.of(new OutputLock(txid, NOW.getEpochSecond()));
     }

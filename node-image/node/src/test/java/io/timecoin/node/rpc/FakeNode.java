@@ -50,7 +50,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A masternode gold-0 of two, with one peer and the genesis of the original test network as its only block. */
+/** The masternode gold-0, one of two. It has one peer, and its only block is the genesis of the original test network. */
 public final class FakeNode implements NodeQuery {
     volatile Optional<String> housekeepingFailure = Optional.empty();
 
@@ -123,7 +123,7 @@ public final class FakeNode implements NodeQuery {
         synced = false;
     }
 
-    /** From now on no question is answered. */
+    /** Makes all further queries hang. */
     void getStuck() {
         stuck = true;
     }
@@ -132,7 +132,7 @@ public final class FakeNode implements NodeQuery {
         stopping = true;
     }
 
-    /** Opens when a stuck question has been given up by the asker. */
+    /** Opens when the caller abandons a hanging query. */
     CountDownLatch interrupted() {
         return interrupted;
     }
@@ -187,7 +187,7 @@ public final class FakeNode implements NodeQuery {
                 .toList();
     }
 
-    /** One piece of each kind. */
+    /** One piece of evidence of each kind. */
     @Override
     public List<Evidence> evidence() {
         Signature signature = new Signature(Bytes.fromHex("22".repeat(64)));
@@ -216,7 +216,7 @@ public final class FakeNode implements NodeQuery {
         return height == 0 ? Optional.of(onlyBlock) : Optional.empty();
     }
 
-    /** From now on its block holds these transactions. */
+    /** Puts these transactions in the node's only block. */
     void fillBlock(List<Transaction> transactions) {
         onlyBlock =
                 new CertifiedBlock(
@@ -234,7 +234,7 @@ public final class FakeNode implements NodeQuery {
         return block.equals(GENESIS.block().hash()) ? Optional.of(0L) : Optional.empty();
     }
 
-    /** From now on the node lacks the blocks between the first one and this height. */
+    /** Prunes the blocks between the first one and this height. */
     public void prune(long below) {
         lowestBlock = below;
     }
@@ -270,7 +270,7 @@ public final class FakeNode implements NodeQuery {
         return () -> outcome;
     }
 
-    /** From now on the owner has a second output, of 1,000 TIME, which registers a masternode. */
+    /** Gives the owner a second output, of 1,000 TIME, that registers a masternode. */
     public void deposit(boolean locked) {
         OutPoint deposit = money.deposit();
         collateral = locked ? Set.of(deposit) : Set.of();
@@ -342,7 +342,7 @@ public final class FakeNode implements NodeQuery {
         return new RecoveryState(declared, Optional.empty(), List.of());
     }
 
-    /** Answers in a way that shows the request. */
+    /** Echoes the request in the response. */
     @Override
     public RecoveryAnswer recover(RecoveryRequest request) {
         Signature none = new Signature(Bytes.of(new byte[Signature.LENGTH]));

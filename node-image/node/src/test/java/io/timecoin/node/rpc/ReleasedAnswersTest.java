@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every released route answers with the fields that it had; new ones may stand beside. */
+/** Every released route still returns its released fields. New fields may be added. */
 class ReleasedAnswersTest extends ServedNode {
     private static final Path RELEASED = Path.of("src/test/resources/released/answers.txt");
 

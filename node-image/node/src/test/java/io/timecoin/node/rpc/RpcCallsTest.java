@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may call which methods, from where and how often. */
+/** Authorization, origin checks and rate limits of RPC calls. */
 class RpcCallsTest extends ServedNode {
     RpcCallsTest(@TempDir Path folder) throws IOException {
         super(folder);
@@ -48,7 +48,7 @@ class RpcCallsTest extends ServedNode {
         assertThat(answer.body()).isEmpty();
     }
 
-    /** The first is what {@code curl -d} says, the second what many clients of Bitcoin Core do. */
+    /** {@code curl -d} sends the first type, and many Bitcoin Core clients send the second. */
     @ParameterizedTest
     @ValueSource(
             strings = {"application/x-www-form-urlencoded", "text/plain", "application/json-rpc"})

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 class RpcFuzzTest {
     private static final JsonRpc RPC = new JsonRpc(Methods.of(new FakeNode(), _ -> true));
 
-    /** Whatever is asked, the answer is one of JSON-RPC, and no request makes the node fail. */
+    /** Every request gets a valid JSON-RPC response, and none causes an internal failure. */
     @FuzzTest(maxDuration = "30m")
     void anyRequestIsAnsweredOrRefusedWithAReason(byte[] request) throws InterruptedException {
         RPC.answer(new String(request, StandardCharsets.UTF_8), _ -> true, DIRECT)

@@ -65,7 +65,7 @@ class RpcServerTest extends ServedNode {
                                 + "\"pending_transactions\":0,\"finalized_transactions\":0}");
     }
 
-    /** A table of docs/api.md with such a head has a row for each field of the answer, and for no other. */
+    /** The table in docs/api.md with this heading has exactly one row for each field of the response. */
     @ParameterizedTest
     @ValueSource(strings = {"/status", "/consensus_info", "/health/live", "/health/ready"})
     void manualSaysWhatEachFieldMeans(String path) throws Exception {
@@ -82,7 +82,7 @@ class RpcServerTest extends ServedNode {
                 .containsExactlyElementsOf(fields("", json(get(path))).distinct().toList());
     }
 
-    /** In the notation of jq, e.g. {@code peers[].name}. */
+    /** Field paths in jq notation, such as {@code peers[].name}. */
     private static Stream<String> fields(String path, JsonNode value) {
         return switch (value) {
             case ArrayNode list -> list.valueStream().flatMap(one -> fields(path + "[]", one));

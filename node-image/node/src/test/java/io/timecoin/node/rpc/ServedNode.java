@@ -29,7 +29,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A server of a node that answers what a test says, and a client of it that can read its cookie. */
+/** Fixture: an RPC server for a fake node, and a client that can read its cookie. */
 abstract class ServedNode {
     static final InetSocketAddress ANY_PORT =
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -91,13 +91,13 @@ abstract class ServedNode {
         assertThat(server.address().getPort()).isPositive();
     }
 
-    /** Puts another server in the place of the first. */
+    /** Restarts the server with these settings. */
     final void restart(RpcSettings settings) throws IOException {
         server.close();
         server = RpcServer.start(settings, node, feed, registry);
     }
 
-    /** Puts a server in the place of the first that waits so long for the node. */
+    /** Restarts the server with this timeout for the node's responses. */
     final void restart(Duration answerTimeout) throws IOException {
         server.close();
         server = start(answerTimeout);
@@ -135,7 +135,7 @@ abstract class ServedNode {
                 BodyHandlers.ofString());
     }
 
-    /** A request of somebody who can read the cookie. */
+    /** A request authenticated with the cookie. */
     final HttpRequest.Builder request(String path) throws IOException {
         String secret = Files.readString(cookieFile).strip();
         return HttpRequest.newBuilder(uri(path)).header("Authorization", "Bearer " + secret);

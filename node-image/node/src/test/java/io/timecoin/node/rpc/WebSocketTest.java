@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients get on a WebSocket: the same methods, and what they have subscribed to. */
+/** RPC methods and subscriptions over a WebSocket. */
 class WebSocketTest {
     private final FakeNode node = new FakeNode();
     private final NoticeFeed feed = new NoticeFeed();
@@ -58,7 +58,7 @@ class WebSocketTest {
     @AfterEach
     void stop() {
         server.close();
-        // A client waits for its sockets to end; one that the server cut off may never do so.
+        // Closing a client waits for its sockets, and one that the server cut off may never finish.
         http.shutdownNow();
         http.close();
     }
@@ -103,7 +103,7 @@ class WebSocketTest {
                         refused -> assertThat(refused.getResponse().statusCode()).isEqualTo(401));
     }
 
-    /** What a browser sends for {@code new WebSocket("ws://127.0.0.1:…/ws", ["jsonrpc", "bearer.…"])}. */
+    /** Sends what a browser sends for {@code new WebSocket("ws://127.0.0.1:…/ws", ["jsonrpc", "bearer.…"])}. */
     @Test
     void pageOfTheNodeItselfSubscribesAndOthersAreRefusedWithTheReason() throws Exception {
         String secret = Files.readString(cookieFile).strip();

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The files of an open store, as a kill of its process would leave them. */
+/** Copies the files of an open store as a process crash would leave them. */
 final class Crash {
     private Crash() {}
 
-    /** Copies them to a new data directory, again if RocksDB has flushed or compacted meanwhile. Nobody else may write. */
+    /** Copies the files to a new data directory, and retries if RocksDB flushed or compacted meanwhile. No other thread may write. */
     static Path copy(Path data, Path to) throws IOException {
         Files.createDirectories(to.resolve("chain"));
         while (!copyAtRest(data, to)) {
@@ -50,7 +50,7 @@ final class Crash {
         return sizes;
     }
 
-    /** The write-ahead log that is being written. */
+    /** The active write-ahead log. */
     static Path log(Path data) throws IOException {
         return files(data).stream()
                 .filter(file -> file.toString().endsWith(".log"))
@@ -58,7 +58,7 @@ final class Crash {
                 .orElseThrow();
     }
 
-    /** A copy in which the log ends after so many bytes. */
+    /** Makes a copy whose log is truncated to this length. */
     static Path cut(Path data, long length, Path to) throws IOException {
         try (FileChannel log = FileChannel.open(log(copy(data, to)), StandardOpenOption.WRITE)) {
             log.truncate(length);

@@ -20,29 +20,26 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The files of a store as a crash or a bad disk may leave them. {@code -Dstore.everyByte=1} tries each byte, which takes
- * some minutes.
- */
+/** Opens stores damaged by a crash or a bad disk. {@code -Dstore.everyByte=1} tries every byte offset, which takes a few minutes. */
 class CrashAnywhereTest {
     private static final int BLOCKS = 4;
 
-    /** Of the bytes of the log, one in so many is where the crash happens; a prime, so that no pattern is missed. */
+    /** The distance between the tested log offsets. It is prime, so that it cannot align with a pattern. */
     private static final int STEP = Integer.getInteger("store.everyByte", 499);
 
-    /** Bytes around the end of each batch where it happens too: RocksDB puts seven before what it writes. */
+    /** Offsets this close to the end of a batch are tested too: RocksDB's record header has seven bytes. */
     private static final int HEADER = 7;
 
     private static final int FLIPS = 60;
 
-    /** Bytes that a disk writes as a whole. */
+    /** The unit that a disk writes atomically. */
     private static final int SECTOR = 512;
 
     @TempDir private Path directory;
 
     private final TestChain chain = new TestChain();
 
-    /** How long the log was after each batch. */
+    /** The log's length after each batch. */
     private final List<Integer> ends = new ArrayList<>();
 
     private Path written() throws IOException {
@@ -87,7 +84,7 @@ class CrashAnywhereTest {
         return cuts;
     }
 
-    /** The length of a file may be on the disk before its content. */
+    /** A file's length may reach the disk before its content does. */
     @Test
     void aLastWriteOfWhichSectorsAreMissingIsNone() throws IOException {
         Path written = written();
@@ -144,8 +141,8 @@ class CrashAnywhereTest {
     }
 
     /**
-     * The height of a store that opens and holds what was written, -1 before the first block; nothing if it was refused,
-     * with one line. What a damaged end of the log held may be gone, as after a crash, but only as a whole.
+     * Returns the height of a store that opens with the written content (-1 before the first block), or empty if it is refused with a
+     * one-line error. As after a crash, a damaged log tail may be lost, but only in whole batches.
      */
     private OptionalLong heightUnlessRefused(Path place) {
         try (ChainStore store = ChainStore.open(place, chain.identity())) {
@@ -187,7 +184,7 @@ class CrashAnywhereTest {
         return longest;
     }
 
-    /** What RocksDB keeps for people is left out. */
+    /** Excludes RocksDB's diagnostic logs. */
     private static List<Path> files(Path place) throws IOException {
         try (Stream<Path> files = Files.list(place)) {
             return files.filter(file -> !file.getFileName().toString().startsWith("LOG"))

@@ -3,7 +3,7 @@ package io.timecoin.node.store;
 import io.timecoin.node.chain.RuleSet;
 import java.util.function.BooleanSupplier;
 
-/** Does at once what {@link Housekeeping} does in the background. */
+/** Runs the background work of {@link Housekeeping} synchronously. */
 public final class Housework {
     private Housework() {}
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No answer shows that the newest block is indexed after its commit. Without housekeeping, nothing else indexes it here. */
+/** Queries cannot observe that the latest block is indexed after its commit. Housekeeping is off, so nothing else indexes it. */
 class IndexBacklogTest {
     private static final int PAYMENTS = 2 * IndexBacklog.MIN_TRANSACTIONS;
 
@@ -30,7 +30,7 @@ class IndexBacklogTest {
     private final TestPayments payments = new TestPayments(chain, 1);
     private ChainStore store;
 
-    /** In format 1, which indexes each block with its commit. */
+    /** A store in format 1, which indexes each block when it commits. */
     private ChainStore reference;
 
     @BeforeEach

@@ -34,7 +34,7 @@ class IndexMigrationTest {
         return ChainStore.open(directory.resolve(name), chain.identity());
     }
 
-    /** Format 1, with a block that takes more than one step. */
+    /** Writes a store in format 1, with a block that needs more than one migration step. */
     @BeforeEach
     void write() {
         try (ChainStore store = open("data")) {
@@ -67,7 +67,7 @@ class IndexMigrationTest {
                 long start = Files.size(Crash.log(data));
                 store.migrateStep();
                 more = store.isMigrating();
-                // The last step flushes, and its log is gone.
+                // The last step flushes, which deletes its log.
                 if (more) {
                     Crash.cut(
                             data,

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The store keeps locks, transactions and certificates exactly as the simulator's does, wherever it holds them. */
+/** The store keeps locks, transactions and certificates exactly as the simulator's store does, regardless of where they are on disk. */
 class JournalTest {
     @TempDir private Path directory;
     private final TestChain chain = new TestChain();
@@ -132,7 +132,7 @@ class JournalTest {
                 .toList();
     }
 
-    /** This node locks two coins for a transaction, and a rival may spend one of them in a block. */
+    /** Locks two coins for a transaction, and creates a conflicting one that may spend one of them in a block. */
     private List<Write> lockRivals() {
         Utxo shared = payments.coin();
         Transaction loser = payments.spend(List.of(shared, payments.coin()), 1);

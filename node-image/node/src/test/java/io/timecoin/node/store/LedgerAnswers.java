@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Everything that clients can learn from a store about the transactions of some blocks, to compare stores by. */
+/** Collects every result that clients can query from a store about its transactions, in order to compare stores. */
 public final class LedgerAnswers {
     private LedgerAnswers() {}
 
-    /** Of all blocks that the store has, up to a height. */
+    /** Covers all stored blocks up to this height. */
     public static List<Object> of(ChainStore store, long head) {
         LedgerStore money = store.ledger();
         List<Object> answers = new ArrayList<>();

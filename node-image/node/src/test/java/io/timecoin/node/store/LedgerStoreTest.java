@@ -29,7 +29,7 @@ class LedgerStoreTest {
     @TempDir private Path directory;
     private final TestChain chain = new TestChain();
 
-    /** protocol.md, Reference nodes. */
+    /** See protocol.md, Reference nodes. */
     @Test
     void whatWasLockedBeforeARestartIsLockedAfterIt() {
         Transaction payment =

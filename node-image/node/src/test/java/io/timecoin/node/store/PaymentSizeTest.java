@@ -78,7 +78,7 @@ class PaymentSizeTest {
         }
     }
 
-    /** A backup has everything in compact files. */
+    /** Measures a backup, whose files are fully compacted. */
     private long bytes(String name) {
         Backup.create(directory.resolve("data"), directory.resolve(name), chain.identity());
         return StoreSummary.read(directory.resolve(name)).fileBytes().values().stream()

@@ -15,7 +15,7 @@ class RebuildMemoryTest {
     private static final int BLOCKS = 24;
     private static final int PAYMENTS = 2_000;
 
-    /** Too little for the payments of all blocks together. */
+    /** Too small to hold the payments of all blocks at once. */
     private static final String HEAP = "-Xmx32m";
 
     @Test

@@ -7,7 +7,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import io.timecoin.node.store.error.StoreException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** Expects that data are refused, for a reason and in one line. */
+/** Asserts that data is refused with a given reason and a one-line message. */
 public final class Refusals {
     private Refusals() {}
 

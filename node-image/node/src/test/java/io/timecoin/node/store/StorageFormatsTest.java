@@ -22,11 +22,11 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** What happens to data between versions of the node: forward, and back again. */
+/** Stored data across node upgrades and downgrades. */
 class StorageFormatsTest {
     private static final Bytes NOTE = Bytes.utf8("note");
 
-    /** A later version: its second and third format each leave a note. */
+    /** Simulates a later version, whose migrations to formats 2 and 3 each write a note. */
     private static final StorageFormats LATER =
             new StorageFormats(
                     1,

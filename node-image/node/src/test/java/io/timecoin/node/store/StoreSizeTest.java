@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/data.md says of the size of a chain. */
+/** Checks the chain size that docs/data.md states. */
 class StoreSizeTest {
     private static final int BLOCKS = 2_000;
     private static final long STATED_PER_THOUSAND = 1_060_000;
@@ -64,7 +64,7 @@ class StoreSizeTest {
                 store.write(batch(block, state));
             }
         }
-        // A copy has everything in compact files.
+        // A backup's files are fully compacted.
         Path copy = directory.resolve("copy");
         Backup.create(data, copy, identity);
 

@@ -43,7 +43,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A chain of one masternode at first, whose signatures nobody checks. */
+/** A chain that starts with one masternode. Its signatures are never verified. */
 public final class TestChain {
     private static final PublicKey KEY = new PublicKey(Bytes.fromHex("11".repeat(32)));
 
@@ -79,14 +79,14 @@ public final class TestChain {
         return genesis;
     }
 
-    /** Writes the next blocks, the first one included, each in a batch of its own with a consensus record. */
+    /** Writes the next blocks, starting with the genesis if needed. Each goes in its own batch with a consensus record. */
     public void write(ChainStore store, int blocks, ConsensusRecord record) {
         for (int i = 0; i < blocks; i++) {
             store.write(List.of(new Write.SaveRecord(record.toBytes()), next()));
         }
     }
 
-    /** What a key has signed that has signed nothing at this height. */
+    /** The consensus record of a key that has signed nothing at this height. */
     public static ConsensusRecord record(long height) {
         return new ConsensusRecord(
                 height,
@@ -103,7 +103,7 @@ public final class TestChain {
         return new StoreIdentity(genesis, KEY);
     }
 
-    /** Believes every signature. */
+    /** A verifier that accepts every signature. */
     public ChainVerifier proof() {
         return proof(Optional.empty());
     }
@@ -133,7 +133,7 @@ public final class TestChain {
         return commits.getLast().after();
     }
 
-    /** The next block, genesis first, with what it does and some more. */
+    /** The next block, starting with the genesis, with its own UTXO changes and these extra ones. */
     public Write.Commit next(UtxoChange... more) {
         Write.Commit commit;
         if (commits.isEmpty()) {
@@ -188,12 +188,12 @@ public final class TestChain {
         return plan.id();
     }
 
-    /** The next block, with a transaction that pays an output to somebody else. */
+    /** The next block, with a transaction that pays this output to another address. */
     public Write.Commit nextSpending(Utxo utxo) {
         return nextSpending(utxo, Bytes.utf8("TIME0other"));
     }
 
-    /** The next block, by which a masternode joins. */
+    /** The next block, which registers a masternode. */
     public Write.Commit nextJoining(Utxo utxo, PublicKey key) {
         Address owner = Address.of(key, genesis.type());
         Member member = new Member(key, MasternodeTier.FREE, owner.toString(), "free-1");
@@ -223,7 +223,7 @@ public final class TestChain {
         return commit;
     }
 
-    /** The next block, with which these rules begin. */
+    /** The next block, which activates this rule set. */
     public Write.Commit nextUnder(RuleSet rules) {
         Block block =
                 BlockBuilder.next(genesis, head(), membership, new BlockTerms(rules), List.of(), 0);

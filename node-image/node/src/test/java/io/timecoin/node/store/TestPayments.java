@@ -26,11 +26,11 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Payments and certificates with the size and randomness of real ones; nobody checks their signatures. */
+/** Payments and certificates with realistic size and entropy. Their signatures are never verified. */
 public final class TestPayments {
     private static final int OWNERS = 200;
 
-    /** Payments by which a batch of approvals may be late. */
+    /** The maximum delay of an approval batch, in payments. */
     private static final int DELAY = 16;
 
     private final Random random;
@@ -52,7 +52,7 @@ public final class TestPayments {
                         .toList();
     }
 
-    /** The genesis, a block with a reward, and one that splits it into so many coins. */
+    /** Writes for the genesis, a block with a reward, and a block that splits the reward into {@code count} coins. */
     public List<Write> begin(int count) {
         Write.Commit genesis = chain.next();
         Write.Commit rewarded = chain.next();
@@ -65,7 +65,7 @@ public final class TestPayments {
         return scripts;
     }
 
-    /** Takes the oldest coin out of use. */
+    /** Removes and returns the oldest coin. */
     Utxo coin() {
         return coins.remove();
     }
@@ -91,7 +91,7 @@ public final class TestPayments {
         return new TxInput(coin.outpoint(), key.concat(random(Signature.LENGTH)), 0);
     }
 
-    /** The next block; what it creates can be spent afterwards. */
+    /** Builds the next block and makes its outputs spendable. */
     Write.Commit commit(List<Transaction> payments) {
         List<Utxo> spent =
                 payments.stream()
@@ -117,7 +117,7 @@ public final class TestPayments {
 
     private record Arrival(int time, ApprovalBatch.Entry entry) {}
 
-    /** Each masternode cuts the payments into batches at places of its own; a certificate has the first quorum to arrive. */
+    /** Each masternode splits the payments into batches at different points. A certificate contains the first quorum to arrive. */
     public List<FinalityCertificate> certify(
             List<Transaction> payments, int masternodes, int batchSize) {
         List<Hash> txids = payments.stream().map(Transaction::txid).toList();

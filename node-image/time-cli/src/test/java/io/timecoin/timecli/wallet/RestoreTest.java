@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the words of a wallet come in. */
+/** Input of a wallet's recovery phrase. */
 class RestoreTest {
     private static final Mnemonic WORDS = new Mnemonic(Bytes.fromHex("17".repeat(32)));
     private static final Mnemonic TWELVE = new Mnemonic(Bytes.fromHex("17".repeat(16)));

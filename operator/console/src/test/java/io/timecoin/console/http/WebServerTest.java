@@ -21,11 +21,11 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Clients that stall hold a bounded number of buffers, and keep nobody out. */
+/** Stalled clients hold a bounded number of buffers, and do not block other clients. */
 class WebServerTest {
     private static final String HEAD = "GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
 
-    /** Shorter than the time for which a stalled client is tolerated while nobody waits. */
+    /** Shorter than the time that a stalled client is tolerated when no other client is waiting. */
     private static final int GIVE_UP_MILLIS = 20_000;
 
     private final Semaphore pagesBuilt = new Semaphore(0);
@@ -113,7 +113,7 @@ class WebServerTest {
         return client;
     }
 
-    /** All until the server closes the connection. */
+    /** Reads until the server closes the connection. */
     private static String answer(Socket client) throws IOException {
         return new String(client.getInputStream().readAllBytes(), UTF_8);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/** The banner says what has happened and what to do. */
+/** The banner states what happened and what to do. */
 class DiagnosisTest {
     @ParameterizedTest
     @CsvSource(

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is shipped as text. A careless edit of the operator's rights fails here. */
+/** Checks the shipped manifests, to catch accidental changes to the operator's RBAC permissions. */
 class InstallTest {
     private static final Path RBAC = Path.of("../../manifests/operator/rbac.yaml");
 

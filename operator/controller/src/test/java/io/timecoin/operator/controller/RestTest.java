@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A network that is as it should be is looked at as often as its chain can have something to tell. */
+/** The requeue delay of a healthy network follows its block interval. */
 class RestTest {
     @ParameterizedTest
     @CsvSource({"PT1S, PT5S", "PT2S, PT10S", "PT10S, PT15S", "PT10M, PT15S"})

@@ -15,7 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The operator as it runs in its image, for one namespace and without Quarkus around it. */
+/** The operator as it runs in its image, but for one namespace and without Quarkus. */
 public final class RunningOperator implements AutoCloseable {
     private final Operator operator;
     private final Observer observer;
@@ -58,7 +58,7 @@ public final class RunningOperator implements AutoCloseable {
         operator.start();
     }
 
-    /** Passes that ended with an error. */
+    /** The number of failed reconciles. */
     public static long failures(MeterRegistry registry) {
         return registry.timer(ReconcileMetrics.TIMER, "outcome", "failure").count();
     }

@@ -209,7 +209,7 @@ class RegistrarTest {
         assertThat(chain.masternodes()).doesNotContain(masternode.name());
     }
 
-    /** As somebody else does, with a block at once. */
+    /** Submits a transaction as another client would, and commits a block. */
     private void send(PendingSpend spend) throws Exception {
         client.call(Calls.send(spend.transaction()));
         chain.advance();
@@ -224,7 +224,7 @@ class RegistrarTest {
         return registrar().deregister(masternode, key(masternode));
     }
 
-    /** A new one each time, as after a restart of the platform. */
+    /** Creates a new registrar each time, as after a platform restart. */
     private Registrar registrar() {
         RegistrationStore sent =
                 new RegistrationStore() {
@@ -256,7 +256,7 @@ class RegistrarTest {
                 .orElseThrow();
     }
 
-    /** A chain of three masternodes where the funding key has coins of so many TIME. */
+    /** Starts a chain of three masternodes whose funding key has coins with these values in TIME. */
     private void start(long... coins) throws IOException {
         List<KeyedMasternode> first =
                 Masternodes.of(NETWORK.getSpec()).stream()

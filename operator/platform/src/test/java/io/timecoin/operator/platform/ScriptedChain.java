@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A chain behind the JSON-RPC of one node, with the rules of the real one; a test says when a block comes. */
+/** A chain with the real rules behind one node's JSON-RPC. The test decides when blocks are committed. */
 public final class ScriptedChain implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -66,12 +66,12 @@ public final class ScriptedChain implements AutoCloseable {
         return membership.set().members().stream().map(member -> member.name()).sorted().toList();
     }
 
-    /** Everything that was sent, repetitions included. */
+    /** The ids of all submitted transactions, including duplicates. */
     public synchronized List<Hash> received() {
         return List.copyOf(received);
     }
 
-    /** Coins that an owner can spend, in units of 10^-8 TIME. */
+    /** An owner's spendable balance, in units of 10^-8 TIME. */
     synchronized long balance(String address) {
         return unspent.values().stream()
                 .filter(utxo -> utxo.address().equals(address))
@@ -79,7 +79,7 @@ public final class ScriptedChain implements AutoCloseable {
                 .sum();
     }
 
-    /** A block with all that waits. */
+    /** Commits a block with all pending transactions. */
     public synchronized void advance() {
         List<Transaction> all = new ArrayList<>();
         all.add(new Transaction(1, List.of(), List.of(), 0, height));
@@ -101,12 +101,12 @@ public final class ScriptedChain implements AutoCloseable {
         membership = membership.after(block, genesis.type(), genesis.admission());
     }
 
-    /** The node forgets what is in no block, as one that is started again. */
+    /** Drops the pending transactions, as a restarted node would. */
     synchronized void forget() {
         pending.clear();
     }
 
-    /** Whether the node takes no transactions now. */
+    /** Sets whether the node refuses transactions as busy. */
     synchronized void busy(boolean now) {
         busy = now;
     }
@@ -115,7 +115,7 @@ public final class ScriptedChain implements AutoCloseable {
         unspent.put(utxo.outpoint(), utxo);
     }
 
-    /** Answers a request to the node, wherever it came in. */
+    /** Handles a JSON-RPC request, whichever server received it. */
     public void answer(HttpExchange exchange) throws IOException {
         JsonRpcStub.serve(exchange, this::call);
     }

@@ -1,4 +1,4 @@
-/** Tests of what platforms share. */
+/** Tests of the code that the platforms share. */
 @NullMarked
 package io.timecoin.operator.platform;
 

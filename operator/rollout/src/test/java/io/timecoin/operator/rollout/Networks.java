@@ -9,7 +9,7 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import java.util.function.Consumer;
 
-/** Networks as people write them, for tests. */
+/** Network specs for tests. */
 public final class Networks {
     private static final JsonMapper JSON =
             JsonMapper.builder().addModule(new JavaTimeModule()).build();
@@ -37,7 +37,7 @@ public final class Networks {
         }
     }
 
-    /** A spec of so many gold masternodes in one pool. */
+    /** A spec with this many Gold masternodes in one pool. */
     public static TimeNetworkSpec gold(int masternodes) {
         return spec(
                 """
@@ -49,7 +49,7 @@ public final class Networks {
                         .formatted(masternodes));
     }
 
-    /** The same spec with some of its fields changed. */
+    /** A copy of the spec with some fields changed. */
     public static TimeNetworkSpec edit(TimeNetworkSpec spec, Consumer<ObjectNode> change) {
         ObjectNode tree = JSON.valueToTree(spec);
         change.accept(tree);
@@ -60,7 +60,7 @@ public final class Networks {
         return edit(spec, tree -> tree.put("image", image));
     }
 
-    /** The same spec with fields of its rollout changed. */
+    /** A copy of the spec with some rollout fields changed. */
     public static TimeNetworkSpec withRollout(TimeNetworkSpec spec, Consumer<ObjectNode> change) {
         return edit(spec, tree -> change.accept(tree.withObject("/rollout")));
     }

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The core decides from what it is given. */
+/** The rollout core's decisions depend only on its inputs. */
 class PurityTest {
     private static final JavaClasses CORE =
             new ClassFileImporter()
@@ -71,7 +71,7 @@ class PurityTest {
                 .check(CORE);
     }
 
-    /** The states of a rollout know what follows from them, and not one another. */
+    /** The rollout's states may depend on their successors, but not cyclically. */
     @Test
     void itsStatesDoNotCallEachOtherInARing() {
         SlicesRuleDefinition.slices()

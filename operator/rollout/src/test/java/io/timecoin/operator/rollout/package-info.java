@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the rollout core. */
 @NullMarked
 package io.timecoin.operator.rollout;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code timenet endorse} changes, says and refuses, on a chain of four seats. */
+/** The changes, output and errors of {@code timenet endorse} on a chain with four seats. */
 class EndorsementChangeTest {
     private static final String OWN = "0a".repeat(32);
     private static final String VOTER = "1b".repeat(32);

@@ -1,4 +1,4 @@
-/** Tests: Commands as people give them. */
+/** Tests of the commands. */
 @NullMarked
 package io.timecoin.timenet.command;
 

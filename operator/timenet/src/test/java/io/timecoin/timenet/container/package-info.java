@@ -1,4 +1,4 @@
-/** Container images. */
+/** Tests of container images. */
 @NullMarked
 package io.timecoin.timenet.container;
 

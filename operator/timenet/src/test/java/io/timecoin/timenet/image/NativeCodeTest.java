@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With the real crypto provider and Java of this machine. */
+/** Uses this machine's real crypto provider and Java runtime. */
 @EnabledOnOs(OS.LINUX)
 class NativeCodeTest {
     private static final Architecture OTHER =

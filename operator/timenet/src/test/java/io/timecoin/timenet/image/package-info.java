@@ -1,4 +1,4 @@
-/** Tests: Images. */
+/** Tests of images. */
 @NullMarked
 package io.timecoin.timenet.image;
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What somebody with the rights of one namespace learns of the operator. */
+/** Detecting the operator with the RBAC permissions of only one namespace. */
 class OperatorInstallerTest {
     private static final String KINDS =
             """
@@ -161,7 +161,7 @@ class OperatorInstallerTest {
                 .build();
     }
 
-    /** Asks an API server that answers so. */
+    /** Queries a stub API server with this handler. */
     private static void ask(HttpHandler answers, Consumer<KubernetesClient> question)
             throws IOException {
         HttpServer server =
@@ -179,7 +179,7 @@ class OperatorInstallerTest {
         }
     }
 
-    /** Objects of the whole cluster are forbidden; which kinds there are is told to everyone. */
+    /** Cluster-scoped objects are forbidden, but API discovery is open to everyone. */
     private static void answer(HttpExchange exchange, boolean installed) throws IOException {
         boolean discovery =
                 exchange.getRequestURI().getPath().equals("/apis/time-coin.io/v1alpha1");

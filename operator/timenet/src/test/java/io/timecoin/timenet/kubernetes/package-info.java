@@ -1,4 +1,4 @@
-/** Tests of what needs no cluster. */
+/** Tests of the Kubernetes platform that need no cluster. */
 @NullMarked
 package io.timecoin.timenet.kubernetes;
 

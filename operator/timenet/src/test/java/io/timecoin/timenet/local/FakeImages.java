@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
-/** Makes images whose node is {@link FakeNode}. */
+/** Builds images whose node is {@link FakeNode}. */
 public final class FakeImages {
     private static final List<Class<?>> CLASSES = List.of(FakeNode.class);
 

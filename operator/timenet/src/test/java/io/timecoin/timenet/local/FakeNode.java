@@ -13,8 +13,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Stands in for the node: reads its configuration and answers HTTP. Commands
- * other than {@code run} say what they were given. {@code FAKE_EXIT} makes it end at once. */
+/**
+ * A stub node that reads its configuration and serves HTTP. Commands other than {@code run} print their arguments. {@code FAKE_EXIT} makes
+ * it exit immediately.
+ */
 public final class FakeNode {
     private static final Pattern RPC_PORT =
             Pattern.compile("rpc:\\s+listen: \"127\\.0\\.0\\.1:(\\d+)\"");

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Taking a network down; its masternodes run, and no supervisor does. */
+/** Stopping a network whose masternodes run without a supervisor. */
 class LocalNetworkTest {
     private static final TimeNetwork WANTED = TestNetworks.withImage("time-node:1.0.0");
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeTrainingTest {
-    /** Stands in for Java: the trained node runs on, and its partner fails. */
+    /** A stub for Java: the node being trained keeps running, and its partner fails. */
     private static final String JAVA =
             """
             #!/bin/sh

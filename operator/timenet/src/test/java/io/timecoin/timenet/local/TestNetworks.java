@@ -10,7 +10,7 @@ import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
 import java.time.Instant;
 
-/** Networks to test with. */
+/** Network specs for tests. */
 public final class TestNetworks {
     /** Four masternodes, one of each tier. */
     public static final String YAML =
@@ -30,17 +30,17 @@ public final class TestNetworks {
 
     private TestNetworks() {}
 
-    /** That network without a pool. */
+    /** The default network without this pool. */
     public static TimeNetwork without(String pool) {
         return TimeNetworkCodec.parse(YAML.replaceAll("(?m)^.*name: " + pool + ",.*\n", ""));
     }
 
-    /** That network with an image. */
+    /** The default network with this image. */
     public static TimeNetwork withImage(String image) {
         return TimeNetworkCodec.parse(YAML.replace("time-node:1.0.0", image));
     }
 
-    /** What a complete rollout leaves in the folder of a prepared network. */
+    /** Writes the state that a completed rollout leaves in a prepared network's directory. */
     public static void leaveAsRolledOut(NetworkFolder network, TimeNetwork wanted) {
         Revision revision = Revision.of(wanted.getSpec());
         for (NodeFolder node : network.nodes()) {

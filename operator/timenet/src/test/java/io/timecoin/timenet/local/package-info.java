@@ -1,4 +1,4 @@
-/** Tests: Processes of this machine. */
+/** Tests of the local platform. */
 @NullMarked
 package io.timecoin.timenet.local;
 

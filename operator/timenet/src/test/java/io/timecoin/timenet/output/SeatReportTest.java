@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each owner reads what a standby waits for, on a chain whose quorum is three. */
+/** The report tells each owner what a standby is waiting for, on a chain whose quorum is three. */
 class SeatReportTest {
     private static final String ID = "2c".repeat(32);
 

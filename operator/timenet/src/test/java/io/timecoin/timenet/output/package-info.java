@@ -1,4 +1,4 @@
-/** Tests: What people read. */
+/** Tests of human-readable output. */
 @NullMarked
 package io.timecoin.timenet.output;
 

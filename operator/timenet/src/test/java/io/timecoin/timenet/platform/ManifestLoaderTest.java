@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The example network as editors, shells, web pages and people write it: the same network, or the cause. */
+/** The example manifest as saved by different editors, shells and web pages yields the same network or a clear error. */
 class ManifestLoaderTest {
     private static final ManifestLoader DOCUMENTS = new ManifestLoader();
     private static final String NETWORK = example();
@@ -50,7 +50,7 @@ class ManifestLoaderTest {
         }
     }
 
-    /** The network in the file, in one form. */
+    /** Writes and loads the file, and returns the network as canonical JSON. */
     private String read(String text, Charset charset) throws IOException {
         Files.write(file, text.getBytes(charset));
         return TimeNetworkCodec.toJson(DOCUMENTS.read(file, notices::add));

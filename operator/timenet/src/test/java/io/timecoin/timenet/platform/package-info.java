@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the platform-independent code. */
 @NullMarked
 package io.timecoin.timenet.platform;
 

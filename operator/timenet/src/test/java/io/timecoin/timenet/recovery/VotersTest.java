@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which voters an owner means, and what a recovery without them risks. */
+/** Resolving the voters that an owner names, and the risks of a recovery without them. */
 class VotersTest {
 
     private static final String OWN = "aa".repeat(32);

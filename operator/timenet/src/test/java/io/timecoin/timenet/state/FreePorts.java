@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Finds ports that nobody uses. */
+/** Finds unused ports. */
 public final class FreePorts {
     /** Tests in one JVM run one at a time, so only the latest needs its ports. */
     private static final AtomicReference<@Nullable PortClaim> LATEST = new AtomicReference<>();

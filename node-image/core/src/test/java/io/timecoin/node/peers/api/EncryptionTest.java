@@ -23,7 +23,7 @@ class EncryptionTest {
 
     private final Actors actors = new Actors();
 
-    /** Two tables that talk over one connection. */
+    /** Two peer tables joined by one connection. */
     private final class Pair {
         final RunningTable dialler;
         final RunningTable acceptor;

@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the peer table's API types. */
 @NullMarked
 package io.timecoin.node.peers.api;
 

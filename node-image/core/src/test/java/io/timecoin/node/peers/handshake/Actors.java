@@ -115,7 +115,7 @@ public final class Actors {
         return id;
     }
 
-    /** The peer takes a dial of the table, and answers its handshake. */
+    /** The peer accepts the table's dial and answers its handshake. */
     public ConnectionId answerDial(RunningTable table, LocalNode peer) {
         return answerDial(table, address(peer), peer);
     }

@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the handshake. */
 @NullMarked
 package io.timecoin.node.peers.handshake;
 

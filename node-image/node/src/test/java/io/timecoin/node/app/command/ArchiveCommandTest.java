@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Backups that are fetched from peers, and a chain that goes on from one. */
+/** Fetches backups from peers, and resumes a chain from one. */
 class ArchiveCommandTest {
     @TempDir private Path directory;
     private final List<TestNode> nodes = new ArrayList<>();

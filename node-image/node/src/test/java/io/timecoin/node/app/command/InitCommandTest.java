@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The first command on a new host. */
+/** The command that sets up a node on a new host. */
 class InitCommandTest {
     private static final String HASH = "ab".repeat(32);
     private static final String LINE =

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A Java process with the flags of a node whose memory does not suffice. */
+/** Runs a JVM with the node's flags out of memory. */
 class OutOfMemoryTest {
     private static final Path FLAGS = Path.of("src/main/image/jvm.options");
 
@@ -41,7 +41,7 @@ class OutOfMemoryTest {
         assertThat(printed).contains("OutOfMemoryError: Java heap space");
     }
 
-    /** Keeps all that it gets. */
+    /** Allocates until the heap is exhausted. */
     static final class Hoarder {
         private Hoarder() {}
 

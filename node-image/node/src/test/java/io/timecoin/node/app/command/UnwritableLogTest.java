@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class UnwritableLogTest {
-    /** Only a node that has died or hangs meets it. */
+    /** Expires only if the node has died or hangs. */
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(90);
 
     @Test
@@ -39,14 +39,14 @@ class UnwritableLogTest {
                                     System.getProperty("java.class.path"),
                                     Main.class.getName(),
                                     "run",
-                                    // This form takes the path of the other commands, which check
-                                    // their output.
+                                    // This form takes the same code path as the other commands,
+                                    // which check their output.
                                     "--config=" + nodes.getFirst().configFile())
                             .redirectOutput(new File("/dev/full"))
                             .redirectErrorStream(true)
                             .start();
             try {
-                // By the second dial it has logged its start and the failure of the first.
+                // By the second dial, the node has logged its start and the first dial's failure.
                 peer.accept().close();
                 peer.accept().close();
                 node.destroy();

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where a node learns which recoveries its owner accepts. */
+/** How a node learns which recoveries its owner accepts. */
 class AcceptedRecoveriesTest {
 
     private static final RecoveryId FIRST = RecoveryId.parse("7-" + "ab".repeat(32));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that was given the hash of a genesis and one address. */
+/** A node configured with only a genesis hash and one peer address. */
 class JoiningNodeTest {
     private static final String OTHER = "ab".repeat(32);
 

@@ -37,7 +37,7 @@ class KeyFileTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
-    /** The key of RFC 8410, section 10.3, with its public key: {@code PrivateKeyText} has its own tests. */
+    /** Uses the key of RFC 8410, section 10.3, with its public key. {@code PrivateKeyText} has its own tests. */
     @Test
     void aKeyOfAnotherProgramIsRead() throws Exception {
         write(

@@ -33,7 +33,7 @@ class PeersFileTest {
         return new ConfiguredPeer(Optional.empty(), new PeerAddress("127.0.0.1", port), name);
     }
 
-    /** As Kubernetes does it: the new file takes the place of the old one. */
+    /** Replaces the file by renaming, as Kubernetes does. */
     private void replace(String text) throws IOException {
         Path fresh = directory.resolve("fresh");
         Files.writeString(fresh, text);

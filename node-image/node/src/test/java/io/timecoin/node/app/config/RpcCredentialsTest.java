@@ -241,7 +241,7 @@ class RpcCredentialsTest {
                 URI.create(scheme + "://127.0.0.1:" + node.rpcPort()), Optional.of(token));
     }
 
-    /** OK, or the reason of the failure. */
+    /** Returns OK, or the failure reason. */
     private static String outcome(NodeAccess access, String method) throws InterruptedException {
         try (RpcClient client = new RpcClient(access)) {
             client.call(method);

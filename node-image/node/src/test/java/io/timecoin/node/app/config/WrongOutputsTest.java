@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose outputs are not those that the masternodes certified heals by itself (consensus.md, Faults). */
+/** A node whose UTXO set differs from the certified one repairs itself (consensus.md, Faults). */
 class WrongOutputsTest {
     @TempDir private Path directory;
 

@@ -10,11 +10,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/api.md work as written there, and print what it says. */
+/** The commands in docs/api.md work as written and print the documented output. */
 class ApiDocumentTest {
     private static final Path PAGE = Path.of("../../docs/api.md");
 
-    /** Where the page's node listens. */
+    /** The node address used on the page. */
     private static final String ADDRESS = "127.0.0.1:24101";
 
     @Test

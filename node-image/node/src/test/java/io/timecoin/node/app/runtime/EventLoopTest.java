@@ -36,15 +36,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class EventLoopTest {
-    /** Far above what anything here takes, so that only a hang meets it. */
+    /** Long enough that only a hang reaches it. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final NodeAction DIAL = new NodeAction.Dial(new PeerAddress("127.0.0.1", 1));
 
-    /** What the loop did to the outside, in order. */
+    /** The loop's side effects, in order. */
     private final List<Object> done = Collections.synchronizedList(new ArrayList<>());
 
-    /** Goes on by a microsecond whenever somebody looks at it. */
+    /** Advances by one microsecond on each read. */
     private final AtomicLong nanos = new AtomicLong();
 
     private final LoopClock clock =

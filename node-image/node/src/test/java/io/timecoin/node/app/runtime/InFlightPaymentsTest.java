@@ -72,7 +72,7 @@ class InFlightPaymentsTest {
         assertThat(admitted).hasSize(InFlightPayments.MIN_LIMIT);
     }
 
-    /** Has many payments wait while those before them are final at once; returns how many are then in flight. */
+    /** Queues many payments while the earlier ones become final immediately. Returns how many are then in flight. */
     private int widen() {
         IntStream.rangeClosed(1, 4 * InFlightPayments.MAX_LIMIT).forEach(number -> enter(-number));
         IntStream.range(0, InFlightPayments.MIN_LIMIT)

@@ -30,9 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What nodes of a release stored opens, whole, and their network goes on from it. */
+/** The data that a release's nodes stored opens intact, and their network resumes from it. */
 class ReleasedNetworkTest {
-    /** @param place where the network was when it ran */
+    /**
+     * @param place the directory in which the network originally ran
+     */
     record Release(String commit, String place, int masternodes, long height, String hash) {}
 
     /** Rule set 3 and store 2, after two seatings and a departure, with an archive. */
@@ -182,7 +184,7 @@ class ReleasedNetworkTest {
         assertThat(earlier).isDirectory();
     }
 
-    /** Runs a command on the data of a node; its last word is the name of a stored file. */
+    /** Runs a command on a node's data. The last argument is the name of a stored file. */
     private void command(TestNode node, String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         command.add(folder.resolve(command.removeLast()).toString());

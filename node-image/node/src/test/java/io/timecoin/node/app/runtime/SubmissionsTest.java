@@ -21,7 +21,7 @@ class SubmissionsTest {
     private final Submissions submissions =
             new Submissions(new InFlightPayments(() -> 0), inbox::add, _ -> {});
 
-    /** Clients send again what they have not heard of, and most of it is final: they would keep all others out. */
+    /** Clients resend unacknowledged payments, most of which are already final. These must not crowd out new payments. */
     @Test
     void whatIsFinalAlreadyKeepsNoRoom() throws Exception {
         for (int i = 0; i <= InFlightPayments.MIN_LIMIT; i++) {

@@ -49,9 +49,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A masternode of a test's network in this process: real disk, real sockets, real keys. */
+/** An in-process masternode with a real disk, sockets and keys. */
 public final class TestNode {
-    /** Far above what anything here takes, so that only a hang meets it. */
+    /** Long enough that only a hang reaches it. */
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(50);
@@ -65,19 +65,21 @@ public final class TestNode {
     private Optional<NodeRunner> running = Optional.empty();
     private Thread owner = new Thread(() -> {});
 
-    /** @param network the folder, which holds the node's key */
+    /**
+     * @param network the network's directory, which contains the node's key
+     */
     private TestNode(Path network, String name) throws ConfigException {
         this.network = network;
         this.name = name;
         this.signer = new Ed25519().signer(KeyFile.read(keyFile()));
     }
 
-    /** Writes the files of a network whose blocks are a second apart, and starts nothing. */
+    /** Writes the files of a network with a one-second block interval. Starts no nodes. */
     public static List<TestNode> network(Path directory, int size) throws Exception {
         return network(directory, size, Duration.ofSeconds(1));
     }
 
-    /** The same with any block interval. */
+    /** Writes the files of a network with this block interval. Starts no nodes. */
     static List<TestNode> network(Path directory, int size, Duration interval) throws Exception {
         List<TestNode> nodes = new ArrayList<>();
         List<Member> members = new ArrayList<>();
@@ -107,9 +109,9 @@ public final class TestNode {
     }
 
     /**
-     * The nodes of a network in a folder of the local platform, and starts nothing.
+     * Loads the nodes of a network from a directory of the local platform, without starting them.
      *
-     * @param from the folder at which their files were written
+     * @param from the directory in which their files were originally written
      */
     static List<TestNode> existing(Path directory, String from) throws Exception {
         List<TestNode> nodes = new ArrayList<>();
@@ -128,7 +130,7 @@ public final class TestNode {
         return nodes;
     }
 
-    /** A node beside a network, which knows no more of it than a peer, that runs, and the hash of the genesis. */
+    /** Creates a node that knows only the genesis hash and one running peer. */
     public static TestNode joining(Path directory, TestNode peer, String genesisHash)
             throws Exception {
         String name = "joiner";
@@ -147,7 +149,7 @@ public final class TestNode {
         return node;
     }
 
-    /** Tells each node where those listen that run. */
+    /** Gives each node the addresses of the running nodes. */
     public static void connect(List<TestNode> nodes) throws IOException {
         connect(nodes, List.of());
     }
@@ -273,7 +275,7 @@ public final class TestNode {
         return running.orElseThrow().node().rpcAddress().getPort();
     }
 
-    /** Calls a method of its JSON-RPC. */
+    /** Calls a JSON-RPC method. */
     public JsonNode call(String method, Object... parameters) throws Exception {
         try (RpcClient client = new RpcClient(access())) {
             return client.call(method, parameters);
@@ -305,17 +307,17 @@ public final class TestNode {
                 .asText();
     }
 
-    /** Signs for its own coins. */
+    /** The signer for the node's own coins. */
     public Signer signer() {
         return signer;
     }
 
-    /** What {@code GET /status} answers. */
+    /** The response to {@code GET /status}. */
     public JsonNode status() throws Exception {
         return JSON.readTree(get("/status"));
     }
 
-    /** What the node's port answers. */
+    /** The response body of a GET request to the RPC port. */
     public String get(String path) throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + rpcPort() + path);
         try (HttpClient client = HttpClient.newHttpClient()) {
@@ -331,7 +333,7 @@ public final class TestNode {
         return status().at("/chain/height").asLong();
     }
 
-    /** The hash of a recent height, or nothing. */
+    /** The block hash at this height, if the block is recent. */
     public Optional<String> hash(long height) throws Exception {
         for (JsonNode block : status().at("/chain/recent")) {
             if (block.get("height").asLong() == height) {
@@ -355,12 +357,12 @@ public final class TestNode {
                 () -> status().at("/handshakes/failed").asLong() > 0);
     }
 
-    /** The node that runs now, or ran last. */
+    /** The current or most recent node instance. */
     public Node node() {
         return running.orElseThrow().node();
     }
 
-    /** Waits until it has ended by itself and another has taken its place. */
+    /** Waits until the node has restarted itself. */
     public void awaitSuccessorOf(Node before) throws Exception {
         await(name() + " to begin anew", () -> node() != before);
     }
@@ -380,7 +382,7 @@ public final class TestNode {
             assertThat(System.nanoTime())
                     .as(() -> "waiting for " + what + ": " + describe())
                     .isLessThan(deadline);
-            // Between two looks, so that looking does not take the processor from the nodes.
+            // Pauses between polls to leave CPU time for the nodes.
             Thread.sleep(LOOK_EVERY);
         }
     }

@@ -116,7 +116,7 @@ class AccessControlTest {
         return "Basic " + Base64.getEncoder().encodeToString(userAndPassword.getBytes(UTF_8));
     }
 
-    /** The page of the server itself, however the browser reaches it. */
+    /** The server's own page is allowed, under any address by which the browser reaches it. */
     @ParameterizedTest
     @CsvSource({
         "http://127.0.0.1:24101, 127.0.0.1:24101",
@@ -132,10 +132,10 @@ class AccessControlTest {
 
     @ParameterizedTest
     @CsvSource({
-        "http://127.0.0.1:8080, 127.0.0.1:24101", // another server of this machine
+        "http://127.0.0.1:8080, 127.0.0.1:24101", // another local server
         "http://localhost:24101, 127.0.0.1:24101",
         "http://other.example:8080, 127.0.0.1:24101",
-        "http://example.org:24101, example.org:24101", // a name that has been made to point here
+        "http://example.org:24101, example.org:24101", // DNS rebinding
         "http://1.example.org, 1.example.org",
         "null, 127.0.0.1:24101",
         "file://, 127.0.0.1:24101",

@@ -20,16 +20,16 @@ import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What slow and unfinished transfers cost, at the default limits. */
+/** The memory cost of slow and incomplete transfers at the default limits. */
 class ClientMemoryTest {
     private static final String SECRET = "0123456789abcdef";
     private static final String TOKEN = "Authorization: Bearer " + SECRET + "\r\n";
     private static final int LARGEST = HttpLimits.DEFAULT.bodyBytes();
 
-    /** So many of the largest requests fit into the budget at once. */
+    /** How many maximum-size requests fit in the budget at once. */
     private static final int LARGEST_AT_ONCE = 4;
 
-    /** More than the kernel buffers of a connection take. */
+    /** More than fits in a connection's kernel buffers. */
     private static final int LARGE_ANSWER = 12_000_000;
 
     private final AtomicInteger largeAnswers = new AtomicInteger();

@@ -13,7 +13,7 @@ class HttpConnectionsTest {
     private static final InetAddress PROBE = InetAddress.ofLiteral("192.0.2.1");
     private static final InetAddress CROWD = InetAddress.ofLiteral("192.0.2.2");
 
-    /** Two calls, one read, one connection beside, and one WebSocket. */
+    /** Allows two calls, one read, one further connection and one WebSocket. */
     private final HttpConnections connections =
             new HttpConnections(new HttpLimits(2, 1, 1, 1, 0, 0, Duration.ZERO, Duration.ZERO));
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What RFC 9110 and 9112 promise to clients. */
+/** Conformance to RFC 9110 and RFC 9112. */
 class HttpSemanticsTest {
     private final HttpServer server;
 

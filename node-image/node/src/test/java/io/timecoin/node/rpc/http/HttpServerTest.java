@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What clients get that speak HTTP oddly, slowly or not at all. */
+/** Clients that send unusual HTTP, send it slowly, or send nothing. */
 class HttpServerTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final int MAX_BODY = 20_000;

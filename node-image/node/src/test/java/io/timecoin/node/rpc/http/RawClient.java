@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A raw connection whose reads give up after half a minute. */
+/** A raw connection with a 30-second read timeout. */
 final class RawClient implements AutoCloseable {
     private static final int GIVE_UP_MILLIS = 30_000;
 
@@ -27,7 +27,7 @@ final class RawClient implements AutoCloseable {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Status line and headers of the next answer. */
+    /** Reads the status line and headers of the next response. */
     String head() throws IOException {
         var head = new ByteArrayOutputStream();
         while (!head.toString(StandardCharsets.UTF_8).endsWith("\r\n\r\n")) {
@@ -40,7 +40,7 @@ final class RawClient implements AutoCloseable {
         return head.toString(StandardCharsets.UTF_8);
     }
 
-    /** The next answer with its body, stripped of the line's end. */
+    /** Reads the next response with its body, without the trailing newline. */
     String answer() throws IOException {
         String head = head();
         String length = head.replaceFirst("(?is).*content-length: (\\d+).*", "$1");
@@ -58,7 +58,7 @@ final class RawClient implements AutoCloseable {
         assertThat(head()).startsWith("HTTP/1.1 101");
     }
 
-    /** Announces a text frame of this length, with a mask that changes nothing. */
+    /** Sends the header of a text frame of this length, with an all-zero mask. */
     void beginFrame(int length) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(14).put((byte) 0x81);
         if (length < 126) {
@@ -69,7 +69,7 @@ final class RawClient implements AutoCloseable {
         socket.getOutputStream().write(header.array(), 0, header.position() + Integer.BYTES);
     }
 
-    /** The status in the next frame, which closes the WebSocket. */
+    /** Reads a close frame and returns its status code. */
     int closeStatus() throws IOException {
         ByteBuffer frame = ByteBuffer.wrap(in.readNBytes(4));
         assertThat(frame.get(0)).isEqualTo((byte) 0x88);

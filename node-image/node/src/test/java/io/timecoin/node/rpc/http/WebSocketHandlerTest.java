@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How long a client may do nothing but listen, by a clock that the test moves. */
+/** The idle timeout for a client that only listens, under a virtual clock. */
 class WebSocketHandlerTest {
     private static final int BLOCK_SECONDS = 2;
     private static final int BLOCKS_OF_AN_HOUR = 1_800;
@@ -86,7 +86,7 @@ class WebSocketHandlerTest {
         assertThat(last).isInstanceOf(CloseWebSocketFrame.class);
     }
 
-    /** Lets the time of a block pass, and answers with what was sent before the client was told. */
+    /** Advances the clock by one block, sends its notification, and returns the first outbound frame. */
     private Object tellOfBlock() {
         channel.advanceTimeBy(BLOCK_SECONDS, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();

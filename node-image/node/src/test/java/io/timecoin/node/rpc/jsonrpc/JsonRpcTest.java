@@ -130,7 +130,7 @@ class JsonRpcTest {
         assertThat(calls).hasValue(1);
     }
 
-    /** As Bitcoin Core does, whose clients say "1.0" or nothing, and want an answer without an id too. */
+    /** Matches Bitcoin Core, whose clients send "1.0" or no version, and expect a response even without an id. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The calls that the original node was seen to answer: names and shapes are kept, wrong values are not. */
+/** Replays calls captured from the reference node. Names and structure must match; its wrong values are not reproduced. */
 class MethodVectorsTest {
     private static final JsonNode VECTORS = vectors();
 
-    /** Methods whose answers differ in shape, or that this node does not have: the original answers with placeholders. */
+    /** Methods that this node lacks or answers with a different structure, because the reference node returns placeholders. */
     private static final Set<String> LATER =
             Set.of(
                     "gettxoutsetinfo",
@@ -194,7 +194,7 @@ class MethodVectorsTest {
         return rpc.answer(request, _ -> true, DIRECT).orElseThrow();
     }
 
-    /** Errors here carry a word for programs too, and masternodes their seats. */
+    /** Removes this node's additions: the machine-readable reason of errors, and the seat and node id of masternodes. */
     private static JsonNode withoutAdditions(JsonNode answer) {
         answer.findParents("seat")
                 .forEach(
@@ -205,7 +205,7 @@ class MethodVectorsTest {
         return answer;
     }
 
-    /** Field names with the types of their values; a list is as its first element. */
+    /** Field names with their value types. A list is represented by its first element. */
     private static Object shape(JsonNode value) {
         if (value.isObject()) {
             TreeMap<String, Object> fields = new TreeMap<>();
@@ -217,7 +217,7 @@ class MethodVectorsTest {
                 : value.getNodeType();
     }
 
-    /** The original counts uptime without heartbeats; here there may be none yet. */
+    /** The reference node reports uptime without heartbeats, while this node may have none yet. */
     private static Object shape(Map.Entry<String, JsonNode> field) {
         return Set.of("total_uptime", "uptime_start").contains(field.getKey())
                 ? JsonNodeType.MISSING

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The document says what the methods do: none is missing, none is too many, and every answer has its schema. */
+/** The OpenRPC document lists exactly the implemented methods, and every response matches its schema. */
 class OpenRpcTest {
     private static final OpenRpc DOCUMENT = OpenRpc.read();
 

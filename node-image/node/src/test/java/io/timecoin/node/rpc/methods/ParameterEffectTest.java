@@ -33,7 +33,7 @@ class ParameterEffectTest {
 
     private static final String RECORD = "'0000000000000000'";
 
-    /** Accepted for clients of Bitcoin Core, and documented as making no difference. */
+    /** Accepted for Bitcoin Core clients, and documented as having no effect. */
     private static final String IGNORED = "estimatesmartfee.estimate_mode";
 
     private final FakeNode node = new FakeNode();
@@ -51,7 +51,7 @@ class ParameterEffectTest {
     /**
      * Two calls that differ in one parameter. JSON is written with single quotes.
      *
-     * @param others the parameters that both have
+     * @param others the parameters that both calls share
      */
     record Pair(String parameter, String one, String other, String others) {
         Pair(String parameter, String one, String other) {
@@ -150,7 +150,7 @@ class ParameterEffectTest {
         assertThat(other).doesNotContain("INVALID_PARAMETER");
     }
 
-    /** The answer of a fresh node, and the notice that follows the next final transaction. */
+    /** The response of a fresh node, and the notification for the next final transaction. */
     private String effect(Pair pair, String value) throws Exception {
         node.ledger().reward(2);
         node.ledger().addHistory();

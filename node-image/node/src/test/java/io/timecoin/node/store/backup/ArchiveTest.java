@@ -36,7 +36,7 @@ class ArchiveTest {
         }
     }
 
-    /** Replaces the data by a branch that differs from height 2 on. */
+    /** Replaces the data with a fork that diverges at height 2. */
     private void rewind() throws IOException {
         Files.move(directory.resolve("data"), directory.resolve("before"));
         TestChain branch = new TestChain();

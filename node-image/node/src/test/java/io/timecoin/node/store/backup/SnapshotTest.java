@@ -56,7 +56,7 @@ class SnapshotTest {
                 chain.identity().genesis(), new PublicKey(Bytes.fromHex("33".repeat(32))));
     }
 
-    /** Four blocks, of which the last one spends what the second paid. */
+    /** A store with four blocks, the last of which spends the second block's reward. */
     private ChainStore written() {
         ChainStore store = ChainStore.open(data(), chain.identity());
         for (int i = 0; i < 4; i++) {
@@ -223,7 +223,7 @@ class SnapshotTest {
         throw new AssertionError("not in there");
     }
 
-    /** With the checksum of what it says now. */
+    /** Recomputes the checksum of modified content. */
     private static byte[] sealed(byte[] forged) {
         byte[] content = Arrays.copyOf(forged, forged.length - CHECKSUM);
         return ByteBuffer.allocate(forged.length)

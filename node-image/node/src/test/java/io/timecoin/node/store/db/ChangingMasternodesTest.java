@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A chain on which a second masternode has joined with block 2. */
+/** A chain that a second masternode joined in block 2. */
 class ChangingMasternodesTest {
     private static final PublicKey JOINER = new PublicKey(Bytes.fromHex("33".repeat(32)));
 

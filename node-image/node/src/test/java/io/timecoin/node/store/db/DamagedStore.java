@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Data of nodes that have met with an accident. */
+/** Creates damaged node data. */
 public final class DamagedStore {
     private DamagedStore() {}
 
-    /** Copies the data of a running node as they were if it were killed now: nothing is closed. */
+    /** Copies a running node's data as a kill would leave it, with nothing closed. */
     public static void asKilled(Path running, Path copy) throws IOException {
         try (Stream<Path> walk = Files.walk(running)) {
             for (Path source : walk.toList()) {
@@ -20,7 +20,7 @@ public final class DamagedStore {
         }
     }
 
-    /** Makes an output a little richer than the chain says, which no checksum notices. */
+    /** Increases an output's value by one unit, in a way that no checksum detects. */
     public static void enrich(Path directory, Utxo utxo) {
         Utxo richer =
                 new Utxo(utxo.outpoint(), utxo.value() + 1, utxo.scriptPubkey(), utxo.address());

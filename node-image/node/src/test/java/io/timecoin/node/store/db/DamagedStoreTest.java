@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No damage of a byte passes for data, nor for the lack of them. */
+/** A corrupted byte is never mistaken for valid data or for missing data. */
 class DamagedStoreTest {
     private static final ConsensusRecord RECORD = TestChain.record(4);
 
@@ -129,7 +129,7 @@ class DamagedStoreTest {
         try (ChainStore store = open(data())) {
             chain.write(store, 4, RECORD);
         }
-        // Opening writes what stood in the log into table files.
+        // Opening the store flushes the log to table files.
         open(data()).close();
     }
 

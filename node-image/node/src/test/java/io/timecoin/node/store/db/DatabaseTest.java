@@ -117,7 +117,7 @@ class DatabaseTest {
         }
     }
 
-    /** RocksDB reads the list of files first: rows that leave the log afterwards are in none of those. */
+    /** RocksDB reads the list of files first, so rows that are flushed from the log afterwards are in none of the listed files. */
     @Test
     void whatTheWriterMovesToAFileWhileOthersOpenItIsNotMissed() {
         Path place = directory.resolve("database");
@@ -140,7 +140,7 @@ class DatabaseTest {
         }
     }
 
-    /** A column that is seldom written stands in an old log, while others have gone on to new ones. */
+    /** A rarely written column stays in an old log after the others have moved to newer ones. */
     @Test
     void aDatabaseWithoutOneOfItsOlderLogsIsRefused() throws IOException {
         Path place = directory.resolve("database");
@@ -175,7 +175,7 @@ class DatabaseTest {
         assertThat(refused).hasMessageContaining("no space is left").hasMessageContaining("df -h");
     }
 
-    /** What the system says is in the language of the locale. */
+    /** The operating system's error messages depend on the locale. */
     @Test
     void whetherTheDiskOrTheStoreFailsIsFoundByTrying() throws IOException {
         assertThat(refused(Status.SubCode.None, "Ein-/Ausgabefehler").reason())

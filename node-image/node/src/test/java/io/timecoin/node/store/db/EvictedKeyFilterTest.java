@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A lock that a lookup missed would be approved twice. */
+/** If a lookup missed a lock, its coin could be approved twice. */
 class EvictedKeyFilterTest {
     @TempDir private Path directory;
 

@@ -93,7 +93,7 @@ class RecoveredStoreTest {
         }
     }
 
-    /** Release 1.0.0 refuses every stored format number but 1. */
+    /** Release 1.0.0 refuses every stored format number except 1. */
     @Test
     void aStatementKeepsTheFirstReleaseOutUntilItIsWithdrawn() {
         declared();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Blocks are found by their hash, whichever version of the node has written them. */
+/** Blocks can be found by hash, whichever node version wrote them. */
 class BlockHashIndexTest {
     private static final int BLOCKS = 12;
 
@@ -52,7 +52,7 @@ class BlockHashIndexTest {
         }
     }
 
-    /** What a version without the index leaves: all rows of it that are there stay as they are. */
+    /** Simulates a version without the index, which leaves the existing index rows unchanged. */
     private void forgetHashesFrom(int height, boolean all) {
         try (Database database = Database.open(directory.resolve("chain"))) {
             database.write(writes -> {

@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the wallet history commands. */
 @NullMarked
 package io.timecoin.timecli.wallet.history;
 

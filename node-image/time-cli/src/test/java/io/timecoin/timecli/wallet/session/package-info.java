@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of wallet sessions. */
 @NullMarked
 package io.timecoin.timecli.wallet.session;
 

@@ -1,4 +1,4 @@
-/** Tests of writing. */
+/** Tests of applying objects. */
 @NullMarked
 package io.timecoin.operator.controller.apply;
 

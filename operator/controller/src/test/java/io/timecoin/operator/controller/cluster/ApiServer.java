@@ -29,13 +29,13 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * One etcd and API server for all tests of a run, with the CRD of this checkout. Skips the tests where there is none to be
- * had, and says why.
+ * One etcd and API server, shared by all tests of a run, with this checkout's CRD. If none is available, the tests are skipped with the
+ * reason.
  */
 public final class ApiServer implements ExecutionCondition, ParameterResolver {
     private static final Namespace STORE = Namespace.create(ApiServer.class);
 
-    /** It is there within seconds, and on a machine that is busy with all else within minutes. */
+    /** Startup takes seconds, or minutes on a heavily loaded machine. */
     private static final int STARTUP_MILLIS = 240_000;
 
     private static final Path CRD = Path.of("../../crds/timenetworks.time-coin.io.yaml");
@@ -51,8 +51,8 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
 
         private Running(Path programs) {
             this.programs = programs;
-            // As in the operator. Java's own TLS is slow without the second compiler, which these
-            // tests turn off.
+            // As in the operator. Java's own TLS is slow without the C2 compiler, which these tests
+            // disable.
             AmazonCorrettoCryptoProvider.install();
             try {
                 folder = Files.createTempDirectory("api-server");
@@ -79,12 +79,12 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             }
         }
 
-        /** Another server with its own etcd, for an operator that watches every namespace; the caller closes it. */
+        /** Starts another server with its own etcd, for an operator that watches every namespace. The caller closes it. */
         Running another() {
             return new Running(programs);
         }
 
-        /** A client with all rights that every test shares, and none closes. */
+        /** An admin client shared by all tests. Do not close it. */
         KubernetesClient admin() {
             return admin;
         }
@@ -107,14 +107,14 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             return installation.orElseThrow();
         }
 
-        /** A new client with all rights. */
+        /** A new admin client. */
         public KubernetesClient client() {
             return new KubernetesClientBuilder()
                     .withConfig(Config.fromKubeconfig(server.getKubeConfigYaml()))
                     .build();
         }
 
-        /** A new client with the rights of a service account. */
+        /** A new client that impersonates a service account. */
         public KubernetesClient clientOf(String namespace, String account) {
             Config config = Config.fromKubeconfig(server.getKubeConfigYaml());
             config.setImpersonateUsername("system:serviceaccount:" + namespace + ":" + account);
@@ -136,7 +136,7 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             }
         }
 
-        /** Applies documents with all rights; fails with what kubectl says if one is refused. */
+        /** Applies manifests as admin. Fails with kubectl's output if one is rejected. */
         public void apply(String yaml) {
             try {
                 Path file = Files.createTempFile(folder, "apply", ".yaml");
@@ -156,14 +156,14 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
             }
         }
 
-        /** A new client with all rights that reaches the server through a cable. */
+        /** A new admin client that connects through a {@link Cable}. */
         public KubernetesClient client(Cable cable) {
             Config config = Config.fromKubeconfig(server.getKubeConfigYaml());
             config.setMasterUrl("https://127.0.0.1:" + cable.port());
             return new KubernetesClientBuilder().withConfig(config).build();
         }
 
-        /** A new client with all rights whose requests are seen. */
+        /** A new admin client whose requests are recorded. */
         public KubernetesClient client(Requests requests) {
             return new KubernetesClientBuilder()
                     .withConfig(Config.fromKubeconfig(server.getKubeConfigYaml()))
@@ -172,13 +172,12 @@ public final class ApiServer implements ExecutionCondition, ParameterResolver {
                     .build();
         }
 
-        /** The port that it listens on, on loopback. */
+        /** The server's loopback port. */
         public int port() {
             return URI.create(Config.fromKubeconfig(server.getKubeConfigYaml()).getMasterUrl())
                     .getPort();
         }
 
-        /** Its kubeconfig, as text. */
         public String kubeconfig() {
             return server.getKubeConfigYaml();
         }

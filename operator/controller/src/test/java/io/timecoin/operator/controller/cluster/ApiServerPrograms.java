@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The folder with etcd, kube-apiserver and kubectl: what {@code KUBEBUILDER_ASSETS} names, else what
- * {@code e2e/cluster/assets} compiles from Go modules, once for a machine.
+ * The directory with etcd, kube-apiserver and kubectl. It is {@code KUBEBUILDER_ASSETS} if set; otherwise {@code e2e/cluster/assets}
+ * compiles them from Go modules, once per machine.
  *
- * @param missing why there is no folder; empty if there is one
+ * @param missing why there is no directory; empty if there is one
  */
 record ApiServerPrograms(Optional<Path> folder, String missing) {
     private static final Path COMPILE = Path.of("../../e2e/cluster/assets");

@@ -43,7 +43,7 @@ class ApplicationIT {
 
         server.kubectl("apply", "-f", "../../manifests/networks/testnet.yaml");
 
-        // A pass is counted when it has ended, after all that it tells.
+        // A reconcile is counted when it ends, after its events.
         await(
                 "counted",
                 () ->

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Backups by a schedule, and a network that begins with one. */
+/** Scheduled backups, and restoring a network from one. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class BackupIT {
@@ -143,7 +143,7 @@ class BackupIT {
                 .toList();
     }
 
-    /** As the Job controller and the kubelet do. The namespace admits only Pods of the restricted standard. */
+    /** Simulates the Job controller and the kubelet. The namespace enforces the restricted Pod Security Standard. */
     private static void serve(TestCluster cluster, Job job) {
         PodTemplateSpec template = job.getSpec().getTemplate();
         Pod pod =
@@ -190,7 +190,7 @@ class BackupIT {
                 .create();
     }
 
-    /** As the controller of CronJobs tells it. */
+    /** Writes the status as the CronJob controller would. */
     private static void ran(TestCluster cluster, String scheduledAt, String succeededAt) {
         CronJob told =
                 cluster.find(CronJob.class, NAME)

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** A connection to a server on loopback that can be cut and slowed down. */
+/** A TCP proxy to a loopback server that can drop or delay connections. */
 final class Cable implements AutoCloseable {
     private static final int BUFFER = 16 * 1024;
 
@@ -36,7 +36,7 @@ final class Cable implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Ends all connections and lets no new one through. */
+    /** Closes all connections and refuses new ones. */
     void cut() {
         cut = true;
         open.forEach(Cable::end);
@@ -46,7 +46,7 @@ final class Cable implements AutoCloseable {
         cut = false;
     }
 
-    /** Holds everything up for so long, in each direction. */
+    /** Adds this delay in each direction. */
     void slowDown(Duration by) {
         delay = by;
     }
@@ -74,7 +74,7 @@ final class Cable implements AutoCloseable {
         Thread.ofVirtual().start(() -> copy(server, client));
     }
 
-    /** Until either side ends; then the other ends too. */
+    /** Copies until either side closes, then closes the other. */
     private void copy(Socket from, Socket to) {
         byte[] buffer = new byte[BUFFER];
         try (from;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Every rule of the CRD on a real API server: what is refused, in which words, and what is accepted beside it. */
+/** Checks every CRD validation rule on a real API server: a rejected value, its message, and a similar accepted value. */
 @ExtendWith(ApiServer.class)
 class CrdRulesIT {
     private static final String YAML =
@@ -35,7 +35,7 @@ class CrdRulesIT {
               rollout: {canary: 0}
             """;
 
-    /** Part of the document ~ what is refused in its place ~ the message ~ what is accepted in its place. */
+    /** Format: original text ~ rejected replacement ~ message ~ accepted replacement. */
     private static final List<String> REFUSED =
             List.of(
                     "tier: Bronze ~ tier: None ~ not counting tier None ~ tier: Silver",
@@ -83,7 +83,7 @@ class CrdRulesIT {
             """
                     .formatted(JOIN);
 
-    /** Part of the document that joins a chain ~ what is refused in its place ~ the message. */
+    /** For a manifest that joins a chain. Format: original text ~ rejected replacement ~ message. */
     private static final List<String> REFUSED_BESIDE_JOIN =
             List.of(
                     "Testnet ~ Testnet, blockInterval: 2s ~ the joined chain decides blockInterval",
@@ -94,7 +94,7 @@ class CrdRulesIT {
                     "[{address: \"seed:24100\"}] ~ [] ~ chain.join needs the address of a node of that chain",
                     "rewind: false ~ rewind: true ~ set rewind to false");
 
-    /** Part of a document that exists ~ what it cannot become ~ the message. */
+    /** For updates of an existing network. Format: original text ~ rejected replacement ~ message. */
     private static final List<String> FIXED =
             List.of(
                     "blockInterval: 2s ~ blockInterval: 2s, %s ~ the chain of a network cannot change"

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What becomes of a network's objects when it is deleted ({@code storage.reclaim}). */
+/** What happens to a network's objects when it is deleted ({@code storage.reclaim}). */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class DeletionIT {
@@ -67,7 +67,7 @@ class DeletionIT {
         }
     }
 
-    /** Else they would find the names of their peers again, and wait for each other. Nobody plays the kubelet here. */
+    /** Otherwise the old nodes would resolve their peers' names again and wait for each other. No kubelet is simulated here. */
     @Test
     void aNetworkIsMadeAgainOnceTheMasternodesBeforeHaveEnded(ApiServer.Running server) {
         try (TestCluster cluster = new TestCluster(server)) {
@@ -136,7 +136,7 @@ class DeletionIT {
         }
     }
 
-    /** UIDs of what stays when the network goes. */
+    /** The UIDs of the objects that outlive the network. */
     private static SortedMap<String, String> identity(TestCluster cluster) {
         SortedMap<String, String> kept = new TreeMap<>();
         for (Class<? extends HasMetadata> kind :

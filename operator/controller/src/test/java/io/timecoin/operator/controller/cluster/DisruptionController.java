@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Counts the healthy Pods of each budget, so that the eviction API knows how many it may spare. */
+/** Simulates the disruption controller: counts each budget's healthy Pods, which the eviction API relies on. */
 final class DisruptionController {
     private final KubernetesClient client;
     private final Watches watches;
@@ -22,7 +22,7 @@ final class DisruptionController {
         this.namespace = namespace;
     }
 
-    /** Counts by the watches first, and again by the API server before it writes. */
+    /** Counts from the informer caches first, and again from the API server before writing. */
     void step() {
         for (PodDisruptionBudget watched : watches.all(PodDisruptionBudget.class, namespace)) {
             if (recounted(watched, watches.all(Pod.class, namespace)).isPresent()) {
@@ -36,7 +36,7 @@ final class DisruptionController {
         }
     }
 
-    /** The budget with the status that these Pods give it; empty if it has that status already. */
+    /** The budget with its status computed from these Pods, or empty if the status is unchanged. */
     private static Optional<PodDisruptionBudget> recounted(
             PodDisruptionBudget budget, List<Pod> all) {
         List<Pod> pods =

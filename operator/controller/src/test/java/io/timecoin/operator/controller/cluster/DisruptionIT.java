@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Drains evict Pods; the budget of the network decides which. */
+/** The network's PodDisruptionBudget limits evictions during a drain. */
 @ExtendWith(ApiServer.class)
 class DisruptionIT {
     @Test
@@ -55,7 +55,7 @@ class DisruptionIT {
         }
     }
 
-    /** False if the budget refuses it. */
+    /** Returns false if the budget refuses the eviction. */
     private static boolean evict(TestCluster cluster, String pod) {
         return cluster.client.pods().inNamespace(cluster.namespace()).withName(pod).evict();
     }

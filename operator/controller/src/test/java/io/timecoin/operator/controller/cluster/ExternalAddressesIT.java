@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A Service for each masternode, whose address its nodes are told. */
+/** One Service per masternode, whose address is passed to the nodes. */
 @ExtendWith(ApiServer.class)
 class ExternalAddressesIT {
     private static final String SERVICE = "testnet-gold-0-p2p";
@@ -41,7 +41,7 @@ class ExternalAddressesIT {
         }
     }
 
-    /** As a cloud does. */
+    /** Simulates a cloud load balancer controller. */
     private static void assign(TestCluster cluster, LoadBalancerIngress address) {
         Service assigned =
                 cluster.find(Service.class, SERVICE)

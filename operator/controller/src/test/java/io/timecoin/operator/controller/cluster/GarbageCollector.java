@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes what is owned by nobody that is left, and the volumes of StatefulSets that are not to be retained: what
- * Kubernetes does by owner references.
+ * Simulates Kubernetes garbage collection by owner references: deletes orphaned objects, and the volumes of StatefulSets that do not retain
+ * them.
  */
 final class GarbageCollector {
     private final KubernetesClient client;
@@ -38,7 +38,7 @@ final class GarbageCollector {
                                         watches.all(StatefulSet.class, namespace),
                                         watches.all(Service.class, namespace))
                                 .flatMap(List::stream));
-        // Objects first, then owners: an owner that is created in between must not be missed.
+        // Read objects before owners, so that an owner created in between is not missed.
         List<HasMetadata> suspects =
                 ClusterView.KINDS.stream()
                         .<HasMetadata>flatMap(kind -> watches.all(kind, namespace).stream())
@@ -62,7 +62,7 @@ final class GarbageCollector {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** As the StatefulSet controller does when {@code whenDeleted} changes. */
+    /** Updates the claim's owner as the StatefulSet controller does when {@code whenDeleted} changes. */
     private void claimVolume(StatefulSet watched) {
         String name = "data-" + watched.getMetadata().getName() + "-0";
         if (watches.find(PersistentVolumeClaim.class, namespace, name)
@@ -83,7 +83,7 @@ final class GarbageCollector {
         return claim.getMetadata().getOwnerReferences().isEmpty() != ownersOfClaim(set).isEmpty();
     }
 
-    /** The set itself with {@code whenDeleted: Delete}, else none. */
+    /** The StatefulSet if {@code whenDeleted} is {@code Delete}, otherwise no owner. */
     static List<OwnerReference> ownersOfClaim(StatefulSet set) {
         String whenDeleted =
                 set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted();
@@ -110,7 +110,7 @@ final class GarbageCollector {
                 && references.stream().noneMatch(one -> owners.contains(one.getUid()));
     }
 
-    /** The protection of a volume in use, too, is taken away by a controller. */
+    /** Also removes finalizers, as the controller that protects volumes in use would. */
     private void delete(HasMetadata object) {
         if (!object.getMetadata().getFinalizers().isEmpty()) {
             object.getMetadata().setFinalizers(List.of());

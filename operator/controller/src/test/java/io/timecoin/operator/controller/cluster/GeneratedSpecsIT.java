@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Whatever the API server stores, the operator reports on it without an error. {@code -Dspecs=N} tries more seeds. */
+/** The operator reports a status without errors for any spec that the API server accepts. {@code -Dspecs=N} tries more seeds. */
 @ExtendWith(ApiServer.class)
 class GeneratedSpecsIT {
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -77,7 +77,7 @@ class GeneratedSpecsIT {
         return manifest;
     }
 
-    /** False if the API server refuses it. */
+    /** Returns false if the API server rejects the network. */
     private static boolean create(Resource<StoredNetwork> network) {
         try {
             network.create();

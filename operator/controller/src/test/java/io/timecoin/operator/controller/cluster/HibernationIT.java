@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A network of a cluster that sleeps, and goes on with its chain. */
+/** Hibernates a network on Kubernetes, then resumes its chain. */
 @ExtendWith(ApiServer.class)
 @SharedSetUp
 class HibernationIT {
@@ -100,7 +100,7 @@ class HibernationIT {
         cluster.awaitTrue("taken away", () -> cluster.find(Job.class, "testnet-repair").isEmpty());
     }
 
-    /** Nobody plays the kubelet here, so they stay with the time that they were given. */
+    /** No kubelet is simulated here, so the Pods remain and show their deletion grace period. */
     @Test
     @Order(3)
     void noMasternodeWaitsForAnother() {
@@ -126,7 +126,7 @@ class HibernationIT {
                 "{name: testnet, annotations: {time-coin.io/repair: %s}}".formatted(request));
     }
 
-    /** Waits for a step; returns what is said of it. */
+    /** Waits for a repair step and returns its message. */
     private static String awaitRepair(TestCluster cluster, RepairStep step) {
         return Optional.ofNullable(
                         cluster.await(
@@ -139,7 +139,7 @@ class HibernationIT {
                 .orElse("");
     }
 
-    /** Names of all objects that are kept. */
+    /** The names of all objects except Pods. */
     private static Set<String> stored(TestCluster cluster) {
         return cluster.versions().keySet().stream()
                 .filter(name -> !name.startsWith("Pod/"))

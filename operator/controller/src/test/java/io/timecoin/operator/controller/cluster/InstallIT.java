@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code kubectl apply -k manifests/operator}, and the operator under the rights that this gives. */
+/** {@code kubectl apply -k manifests/operator}, and the operator running with the RBAC permissions that it grants. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class InstallIT {
@@ -132,7 +132,7 @@ class InstallIT {
         }
     }
 
-    /** Whoever says nothing of one of these is refused, so it is on everything that people limit. Nobody counts down here. */
+    /** A quota on all commonly limited resources, because objects that omit one of them are rejected. Usage never decreases here. */
     private static ResourceQuota everyThing(String namespace) {
         Map<String, Quantity> most =
                 Map.of(
@@ -159,7 +159,7 @@ class InstallIT {
                 .build();
     }
 
-    /** What the Deployment would make, as quota and policy of the namespace let it through. */
+    /** Creates the Pod that the Deployment would create, subject to the namespace's quota and policy. */
     private static Pod podOfOperator(TestCluster cluster) {
         PodTemplateSpec template =
                 cluster.client

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A network that joins a chain of others, whose masternodes have the same names. */
+/** A network that joins another owner's chain, whose masternodes have the same names. */
 @ExtendWith(ApiServer.class)
 class JoinIT {
     @Test

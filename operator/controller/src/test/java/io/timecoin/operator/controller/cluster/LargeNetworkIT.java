@@ -15,7 +15,7 @@ class LargeNetworkIT {
     private static final int MASTERNODES = 25;
     private static final int RECONCILES = 5;
 
-    /** RPC of a node on Testnet: the operator asks each Pod's own address. */
+    /** The Testnet RPC port, which the operator polls at each Pod's own address. */
     private static final int RPC_PORT = 24_101;
 
     private static final String YAML =

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The ServiceMonitor comes with the labels that a Prometheus selects by, and goes when it is switched off. */
+/** The ServiceMonitor has the labels that Prometheus selects by, and is deleted when disabled. */
 @ExtendWith(ApiServer.class)
 class MonitorIT {
-    /** As much of the Prometheus operator's definition as an API server needs to keep such objects. */
+    /** A minimal version of the Prometheus operator's CRD, enough for the API server to store these objects. */
     private static final String DEFINITION =
             """
             apiVersion: apiextensions.k8s.io/v1

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The packaged operator as a process of its own. */
+/** Runs the packaged operator in a separate process. */
 final class OperatorProcess implements AutoCloseable {
     private static final Path JAR = Path.of("target/time-operator-runner.jar");
     private static final Path FLAGS = Path.of("src/main/image/jvm.options");
@@ -60,7 +60,7 @@ final class OperatorProcess implements AutoCloseable {
         }
     }
 
-    /** With the flags of its image. */
+    /** Uses the JVM flags of the operator's image. */
     private static List<String> command(List<String> settings) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
@@ -77,7 +77,7 @@ final class OperatorProcess implements AutoCloseable {
         return command;
     }
 
-    /** What it wrote so far. */
+    /** The output so far. */
     String output() {
         try {
             return Files.readString(output);
@@ -86,12 +86,12 @@ final class OperatorProcess implements AutoCloseable {
         }
     }
 
-    /** Status of an answer; 0 while there is none. */
+    /** The HTTP status code, or 0 if there is no response. */
     int status(String path) {
         return ask(path).map(HttpResponse::statusCode).orElse(0);
     }
 
-    /** Text of an answer; empty while there is none. */
+    /** The response body, or an empty string if there is no response. */
     String get(String path) {
         return ask(path).map(HttpResponse::body).orElse("");
     }
@@ -116,7 +116,7 @@ final class OperatorProcess implements AutoCloseable {
         }
     }
 
-    /** Ends it as Kubernetes does; it must do so within the grace period of a Pod. */
+    /** Sends SIGTERM as Kubernetes does. The process must exit within a Pod's grace period. */
     void end() {
         process.destroy();
         try {

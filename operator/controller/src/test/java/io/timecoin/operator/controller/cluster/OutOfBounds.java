@@ -15,15 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A value that a schema does not allow.
+ * A value that violates a schema.
  *
- * @param path of the field as the API server names it, e.g. {@code spec.masternodes[0].replicas}
+ * @param path the field as the API server names it, such as {@code spec.masternodes[0].replicas}
  */
 record OutOfBounds(String path, JsonNode value) {
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** One value for each bound, pattern and enumeration of our own fields below spec. */
+    /** One violation for each bound, pattern and enumeration of the project's own spec fields. */
     static List<OutOfBounds> of(JsonNode spec) {
         List<OutOfBounds> found = new ArrayList<>();
         collect(spec, "spec", found);
@@ -65,7 +65,7 @@ record OutOfBounds(String path, JsonNode value) {
         }
     }
 
-    /** The document with this value in it. */
+    /** The manifest with this value set. */
     GenericKubernetesResource in(String yaml) {
         try {
             ObjectNode document = (ObjectNode) new YAMLMapper().readTree(yaml);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** An API server that is away, slow or written to by others. */
+/** An API server that is unavailable, slow, or has concurrent writers. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class OutageIT {
@@ -113,7 +113,7 @@ class OutageIT {
         }
     }
 
-    /** Another writer of the same object. */
+    /** Simulates a concurrent write to the network. */
     private static void touch(TestCluster cluster) {
         cluster.client
                 .resources(TimeNetwork.class)

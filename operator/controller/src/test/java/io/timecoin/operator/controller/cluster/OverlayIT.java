@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who changes one pool leaves the others as they are. */
+/** Applying a change to one pool leaves the other pools unchanged. */
 @ExtendWith(ApiServer.class)
 class OverlayIT {
     private static final String ONE_POOL =
@@ -74,7 +74,7 @@ class OverlayIT {
         assertMerged(TimeNetworkCodec.parse(server.kubectl("kustomize", folder.toString())));
     }
 
-    /** As Argo CD and Flux compare, by server-side diff: the operator writes nothing into the spec. */
+    /** Uses a server-side diff, as Argo CD and Flux do. The operator must write nothing to the spec. */
     @Test
     void aNetworkThatRunsIsInSyncWithItsManifest(ApiServer.Running server, @TempDir Path folder)
             throws IOException {

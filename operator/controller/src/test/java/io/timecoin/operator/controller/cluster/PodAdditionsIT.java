@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What people add to the Pods of one pool reaches those alone, and only what Kubernetes can run. */
+/** A pool's Pod customizations affect only that pool, and only if Kubernetes accepts them. */
 @ExtendWith(ApiServer.class)
 class PodAdditionsIT {
     private static final String POOL = "{name: free, tier: Free}";
@@ -47,7 +47,7 @@ class PodAdditionsIT {
         }
     }
 
-    /** A field that no Kubernetes knows. */
+    /** Adds a field that no Kubernetes version supports. */
     private static String wrong() {
         return ADDITIONS.replace("\"proxy:1\",", "\"proxy:1\", volumeMount: [],");
     }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /** Waits for a condition. */
 final class Polling {
-    /** Many times what a rollout takes on a busy machine, and less than JUnit's timeout, whose message says less. */
+    /** Many times longer than a rollout on a busy machine, but shorter than JUnit's timeout, whose message is less helpful. */
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private static final Duration INTERVAL = Duration.ofMillis(200);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What a quota of the namespace forbids is told in the words of the API server, once, and goes on when it may. */
+/** A quota rejection is reported once, with the API server's message. The operator continues when the quota allows it. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class RefusalIT {
@@ -52,7 +52,7 @@ class RefusalIT {
         return Collections.frequency(cluster.eventReasons(), "ObjectRefused") == 1;
     }
 
-    /** Nobody counts what is used here, as the quota controller of a cluster would. */
+    /** Sets the usage explicitly, because no quota controller runs here. */
     private static ResourceQuota quota(TestCluster cluster, String what, String most) {
         return cluster.limit(
                 new ResourceQuotaBuilder()

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** What a client asked of the API server. */
+/** Records a client's requests to the API server. */
 final class Requests implements Interceptor {
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final List<String> reads = new CopyOnWriteArrayList<>();
@@ -49,17 +49,17 @@ final class Requests implements Interceptor {
         }
     }
 
-    /** Method and path of everything but reads. */
+    /** The method and path of every write request. */
     List<String> writes() {
         return List.copyOf(writes);
     }
 
-    /** Paths of reads; watches are none. */
+    /** The paths of read requests, excluding watches. */
     List<String> reads() {
         return List.copyOf(reads);
     }
 
-    /** Paths of writes that somebody else was faster with. */
+    /** The paths of writes that failed with a conflict. */
     List<String> conflicts() {
         return List.copyOf(conflicts);
     }

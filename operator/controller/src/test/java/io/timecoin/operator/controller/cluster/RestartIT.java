@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What people do that restarts masternodes, in waves, and those alone that it is about. */
+/** User actions that restart masternodes do so in waves, and restart only the affected ones. */
 @ExtendWith(ApiServer.class)
 @SharedSetUp
 class RestartIT {
@@ -87,7 +87,7 @@ class RestartIT {
         assertThat(cluster.nodes.missedSlots()).isEqualTo(missed);
     }
 
-    /** Waits until a rollout that began after another is complete. */
+    /** Waits for the completion of a rollout that started after {@code first}. */
     private static TimeNetworkStatus awaitNext(TestCluster cluster, Instant first) {
         return cluster.await(
                 "restarted",

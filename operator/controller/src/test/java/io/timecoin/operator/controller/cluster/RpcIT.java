@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What clients of a network get: one token for all nodes, TLS, and nodes that do not vote. */
+/** Client access to a network: one token for all nodes, TLS, and non-voting nodes. */
 @ExtendWith(ApiServer.class)
 class RpcIT {
     private static final String CLIENT_SECRET = "testnet-rpc-client";

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Masternodes join and leave as {@code replicas} of a pool asks for it. */
+/** Masternodes join and leave when a pool's {@code replicas} changes. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class ScalingIT {
     private static final String GOLD = "{name: gold, tier: Gold, replicas: 2}";
 
-    /** Four masternodes, and others may join. */
+    /** Four masternodes on a chain that others may join. */
     static final String FOUR =
             TestCluster.YAML.replace("blockInterval: 1s}", "blockInterval: 1s, admission: Free}");
 

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 
-/** Extreme values for an OpenAPI schema, and anything at all where the schema is open. They may still break a CEL rule. */
+/** Extreme values for an OpenAPI schema, and arbitrary ones where the schema is open. They may still violate a CEL rule. */
 record SchemaValues(Random random) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** Some of them match each pattern of the CRD. */
+    /** Includes a match for each pattern in the CRD. */
     private static final List<String> TEXTS =
             List.of(
                     "",

@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
-/** The nodes of one network: a chain in step with the clock, asked over HTTP on loopback. */
+/** The fake nodes of one network. Their chain follows the real clock, and they serve HTTP on loopback. */
 final class ScriptedNodes implements AutoCloseable {
 
     private final FakeNetwork network;
@@ -47,18 +47,18 @@ final class ScriptedNodes implements AutoCloseable {
 
     private final IntFunction<InetSocketAddress> listening;
 
-    /** Nodes that listen where there is a free port on loopback. */
+    /** The nodes listen on free loopback ports. */
     ScriptedNodes(Duration blockInterval) {
         this(blockInterval, _ -> new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
-    /** Nodes that listen at the addresses that this gives for their numbers, from 0. */
+    /** {@code listening} maps each node's index, starting at 0, to its address. */
     ScriptedNodes(Duration blockInterval, IntFunction<InetSocketAddress> listening) {
         network = new FakeNetwork(Instant.now(), blockInterval);
         this.listening = listening;
     }
 
-    /** A masternode of the genesis. */
+    /** Adds a genesis masternode. */
     void add(String name, String pool, Tier tier) {
         prepare(name, pool, tier);
         synchronized (this) {
@@ -66,7 +66,7 @@ final class ScriptedNodes implements AutoCloseable {
         }
     }
 
-    /** A masternode that the chain does not count; done again it changes nothing. */
+    /** Adds a masternode that is not registered on the chain. Idempotent. */
     synchronized void prepare(String name, String pool, Tier tier) {
         network.prepare(name, pool, tier, Optional.empty());
         if (servers.containsKey(name)) {
@@ -84,7 +84,7 @@ final class ScriptedNodes implements AutoCloseable {
         }
     }
 
-    /** The chain begins: its masternodes have the keys of the genesis, and its coins are there. */
+    /** Starts the chain with the masternode keys and coins of the genesis. */
     synchronized void begin(Genesis genesis) {
         if (chain.isPresent()) {
             return;
@@ -101,17 +101,17 @@ final class ScriptedNodes implements AutoCloseable {
         network.identify(name, NodeId.of(key).toHex());
     }
 
-    /** What was sent to the nodes, each transaction once. */
+    /** The distinct transactions submitted to the nodes. */
     synchronized Set<Hash> transactions() {
         return chain.map(known -> Set.copyOf(known.received())).orElse(Set.of());
     }
 
-    /** Whether blocks take no transactions. */
+    /** Sets whether transactions are kept out of blocks. */
     synchronized void holdPayments(boolean now) {
         paymentsHeld = now;
     }
 
-    /** Lets a block take what was sent; who joined or left by it counts, or not, from the next block on. */
+    /** Includes the submitted transactions in a block. Membership changes take effect from the next block. */
     private void takePayments(ScriptedChain known) {
         known.advance();
         List<String> masternodes = known.masternodes();
@@ -120,12 +120,12 @@ final class ScriptedNodes implements AutoCloseable {
                 .forEach(name -> network.change(name, masternodes.contains(name)));
     }
 
-    /** Masternodes that the chain counts. */
+    /** The number of masternodes on the chain. */
     synchronized int members() {
         return network.quorum().members();
     }
 
-    /** What nodes of this revision do; an image called missing cannot be pulled. */
+    /** Sets the behaviour of this revision's nodes. An image with "missing" in its name cannot be pulled. */
     synchronized void define(Revision revision, Behaviour behaviour) {
         network.define(revision, behaviour);
         if (revision.image().contains("missing")) {
@@ -133,7 +133,7 @@ final class ScriptedNodes implements AutoCloseable {
         }
     }
 
-    /** Where the node of a Pod answers here. */
+    /** The address of the fake node for a Pod. */
     Optional<URI> addressOf(Pod pod) {
         if (errors.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
             throw new IllegalStateException("the resolver of addresses fails, as a test asked");
@@ -146,22 +146,21 @@ final class ScriptedNodes implements AutoCloseable {
                                         .formatted(address.getHostString(), address.getPort())));
     }
 
-    /** Where a node listens. */
     InetSocketAddress address(String name) {
         return Optional.ofNullable(servers.get(name)).orElseThrow().getAddress();
     }
 
-    /** So many of the next looks at a node end with an error. */
+    /** Makes this many of the next node polls fail. */
     void failNext(int looks) {
         errors.set(looks);
     }
 
-    /** A Pod of this masternode started. */
+    /** Signals that this masternode's Pod has started. */
     synchronized void start(String name, String revision) {
         network.assign(name, revision);
     }
 
-    /** The host of a masternode is gone until it is repaired. */
+    /** Takes a masternode's host down, or brings it back. */
     synchronized void breakHost(String name, boolean broken) {
         network.breakHost(name, broken);
     }
@@ -170,7 +169,7 @@ final class ScriptedNodes implements AutoCloseable {
         network.stop(name);
     }
 
-    /** Lets the chain catch up with the clock. */
+    /** Advances the chain to the current time. */
     synchronized void tick() {
         Duration behind = Duration.between(network.now(), Instant.now());
         if (behind.isPositive()) {
@@ -182,7 +181,7 @@ final class ScriptedNodes implements AutoCloseable {
         }
     }
 
-    /** What the platform would see of a masternode. */
+    /** The masternode as the platform would observe it. */
     synchronized Masternode masternode(String name) {
         return network.observe(name);
     }
@@ -191,7 +190,7 @@ final class ScriptedNodes implements AutoCloseable {
         return network.height();
     }
 
-    /** Tenths of a second in which too few masternodes were live. */
+    /** The time without a quorum, in steps of 100 ms. */
     synchronized long stepsWithoutQuorum() {
         return network.stepsWithoutQuorum();
     }
@@ -200,12 +199,12 @@ final class ScriptedNodes implements AutoCloseable {
         return network.missedSlots();
     }
 
-    /** How many times any of them was asked for its status. */
+    /** The total number of status requests. */
     long asked() {
         return asked.get();
     }
 
-    /** The tokens that came with {@code POST /finalize}. */
+    /** The tokens received with {@code POST /finalize}. */
     synchronized List<String> finalizations() {
         return List.copyOf(finalized);
     }

@@ -35,13 +35,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Kubernetes does with StatefulSets of one replica, kubelet included: makes the Pod, replaces it when its template
- * changes unless that is left to others, and tells how it is.
+ * Simulates the StatefulSet controller and the kubelet for one replica. Creates the Pod, replaces it when the template changes (unless the
+ * update strategy leaves that to the operator), and reports its status.
  */
 final class StatefulSetController implements AutoCloseable {
     /**
-     * The count at which the operator calls it a crash loop. A kubelet backs off for long by then; scripted nodes restart
-     * every two seconds, and on a busy machine the operator would quote a later count.
+     * The restart count at which the operator reports a crash loop. A real kubelet has a long back-off by then, but scripted nodes restart
+     * every two seconds, so without a cap the operator would report a higher count on a busy machine.
      */
     private static final int MOST_RESTARTS = 3;
 
@@ -53,7 +53,7 @@ final class StatefulSetController implements AutoCloseable {
     private final Map<String, Instant> startedAt = new LinkedHashMap<>();
     private final Thread steps;
 
-    /** Lets the other controllers of a cluster take their step before its own. */
+    /** Runs the other simulated controllers before each of its own steps. */
     StatefulSetController(
             KubernetesClient client,
             Watches watches,
@@ -75,7 +75,7 @@ final class StatefulSetController implements AutoCloseable {
         }
     }
 
-    /** A conflict is met again with the next step. */
+    /** Conflicts are retried in the next step. */
     private void step() {
         try {
             nodes.tick();
@@ -96,7 +96,7 @@ final class StatefulSetController implements AutoCloseable {
         }
     }
 
-    /** A masternode whose StatefulSet is gone ends with its Pod. */
+    /** Stops the masternodes whose StatefulSet was deleted. */
     private void stopOthers(List<StatefulSet> sets) {
         Set<String> there = sets.stream().map(this::masternode).collect(Collectors.toSet());
         List<String> gone =
@@ -111,7 +111,7 @@ final class StatefulSetController implements AutoCloseable {
         return Labels.find(set, Labels.MASTERNODE).orElse("");
     }
 
-    /** By what the watches tell, which costs no request. They may lag, so whoever acts reads anew. */
+    /** Uses the informer caches, which costs no request. They may lag, so callers read again before they act. */
     private boolean isSettled(StatefulSet set) {
         Pod pod =
                 watches.find(Pod.class, namespace, set.getMetadata().getName() + "-0").orElse(null);
@@ -149,7 +149,7 @@ final class StatefulSetController implements AutoCloseable {
         }
     }
 
-    /** The claim of the template, unless an earlier set has left one. */
+    /** Creates the template's claim, unless an earlier StatefulSet left one. */
     private void claim(StatefulSet set) {
         PersistentVolumeClaim template = set.getSpec().getVolumeClaimTemplates().getFirst();
         String claim = "data-" + set.getMetadata().getName() + "-0";
@@ -207,7 +207,7 @@ final class StatefulSetController implements AutoCloseable {
         tell(created, name);
     }
 
-    /** Where it is refused, an event of the StatefulSet says so. */
+    /** Creates the Pod. If that is forbidden, records an event on the StatefulSet. */
     private Optional<Pod> make(StatefulSet set, Pod pod) {
         try {
             return Optional.of(client.resource(pod).create());
@@ -236,7 +236,7 @@ final class StatefulSetController implements AutoCloseable {
         }
     }
 
-    /** A node knows its chain from the start, unless it joins one of others: those have begun it. */
+    /** Starts the scripted chain from the genesis ConfigMap. A network that joins an existing chain has none. */
     private void begin() {
         ConfigMap genesis =
                 client.configMaps().inNamespace(namespace).withName("testnet-genesis").get();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A StatefulSet waits for ever with a Pod that is not ready, even where another revision is to replace it. */
+/** A StatefulSet waits indefinitely for an unready Pod, even if a new revision should replace it. */
 @ExtendWith(ApiServer.class)
 @Execution(ExecutionMode.CONCURRENT)
 class StuckPodIT {

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 /** A namespace with one network, its scripted nodes, and the operator. */
 final class TestCluster implements AutoCloseable {
     /**
-     * Four masternodes with blocks every second, and gates that judge within seconds. A rollout reconciles once per gate
-     * interval, so a shorter interval costs more CPU and saves little time.
+     * Four masternodes with one-second blocks, and gates that complete within seconds. A rollout reconciles once per gate interval, so a
+     * shorter interval costs more CPU and saves little time.
      */
     static final String YAML =
             """
@@ -62,7 +62,7 @@ final class TestCluster implements AutoCloseable {
                 gates: {interval: 500ms, samples: 2, handshakes: {stableFor: 500ms}, blocks: {minAdvance: 1}}
             """;
 
-    /** Name of the Lease of operators that a test lets elect one. */
+    /** The name of the Lease in leader election tests. */
     static final String LEASE = "operators-of-a-test";
 
     final KubernetesClient client;
@@ -78,12 +78,12 @@ final class TestCluster implements AutoCloseable {
         this(server, YAML);
     }
 
-    /** With the nodes of another network than the usual one. */
+    /** Uses the nodes of this manifest instead of the default one. */
     TestCluster(ApiServer.Running server, String yaml) {
         this(server, yaml, _ -> server.client());
     }
 
-    /** With an operator that uses the clients that this gives for a namespace. */
+    /** {@code operatorClients} creates the operator's clients for a namespace. */
     TestCluster(
             ApiServer.Running server,
             String yaml,
@@ -91,7 +91,7 @@ final class TestCluster implements AutoCloseable {
         this(server, yaml, operatorClients, new ScriptedNodes(Duration.ofSeconds(1)));
     }
 
-    /** With nodes that a test has a say in. */
+    /** Uses scripted nodes that the test provides. */
     TestCluster(
             ApiServer.Running server,
             String yaml,
@@ -121,7 +121,7 @@ final class TestCluster implements AutoCloseable {
         startOperator();
     }
 
-    /** With an operator that has the rights of {@code manifests/operator}, and no more. */
+    /** Runs the operator with only the RBAC permissions of {@code manifests/operator}. */
     static TestCluster installed(ApiServer.Running server) {
         return installed(server, YAML);
     }
@@ -135,12 +135,12 @@ final class TestCluster implements AutoCloseable {
         operator = newOperator(operatorClients.apply(namespace), Optional.empty());
     }
 
-    /** From here on nothing happens by itself. */
+    /** Stops the simulated Kubernetes controllers. */
     void stopControllers() {
         controller.close();
     }
 
-    /** Another operator for this cluster; the caller ends it. */
+    /** Starts another operator for this cluster. The caller closes it. */
     RunningOperator newOperator(
             KubernetesClient with, Optional<LeaderElectionConfiguration> election) {
         return new RunningOperator(
@@ -156,24 +156,24 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Limits the namespace. The API server counts up from what the status says. */
+    /** Creates a quota with its status, from which the API server counts usage. */
     ResourceQuota limit(ResourceQuota quota) {
         ResourceQuota created = client.resource(quota).create();
         created.setStatus(quota.getStatus());
         return client.resource(created).updateStatus();
     }
 
-    /** As the controller of Jobs does. */
+    /** Marks the Job as succeeded, as the Job controller would. */
     void succeed(Job job) {
         client.resource(TestObjects.succeeded(job)).updateStatus();
     }
 
-    /** Deletes the network, as people do; its objects go by and by. */
+    /** Deletes the network. Its objects are removed asynchronously. */
     void deleteNetwork() {
         client.resources(TimeNetwork.class).inNamespace(namespace).withName("testnet").delete();
     }
 
-    /** The condition of this type, once it has this reason. */
+    /** Waits until the condition of this type has this reason, and returns it. */
     Condition awaitCondition(String type, String reason) {
         TimeNetworkStatus told =
                 await(type + " " + reason, now -> condition(now, type, reason).isPresent());
@@ -187,12 +187,12 @@ final class TestCluster implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Passes of the operator that ended with an error. */
+    /** The number of failed reconciles. */
     long failures() {
         return RunningOperator.failures(registry);
     }
 
-    /** The value of one of the operator's gauges, chosen by pairs of label and value. */
+    /** The value of an operator gauge, selected by label and value pairs. */
     double gauge(String name, String... labels) {
         return registry.get(name).tags(labels).gauge().value();
     }
@@ -201,7 +201,7 @@ final class TestCluster implements AutoCloseable {
         return namespace;
     }
 
-    /** Applies a spec whose nodes behave like this. */
+    /** Applies a spec whose nodes have this behaviour. */
     void apply(String yaml, Behaviour behaviour) {
         TimeNetwork network = TimeNetworkCodec.parse(yaml);
         nodes.define(Revision.of(network.getSpec()), behaviour);
@@ -212,7 +212,7 @@ final class TestCluster implements AutoCloseable {
         client.resource(network).fieldManager("people").forceConflicts().serverSideApply();
     }
 
-    /** A network that runs. */
+    /** Creates the default network and waits until it runs. */
     void bootstrap() {
         bootstrap(YAML);
     }
@@ -230,7 +230,7 @@ final class TestCluster implements AutoCloseable {
                 .allMatch(claim -> "Bound".equals(claim.getStatus().getPhase()));
     }
 
-    /** The last thing that the scripted controllers write of a new network. */
+    /** Whether the budgets count all Pods, which is the simulated controllers' last write for a new network. */
     private boolean isCounted() {
         return all(Pod.class).size()
                 == all(PodDisruptionBudget.class).stream()
@@ -244,7 +244,7 @@ final class TestCluster implements AutoCloseable {
                 && status.rollout().completedAt() != null;
     }
 
-    /** Whether the nodes were told that the rollout is complete. */
+    /** Whether the nodes were notified that the rollout is complete. */
     static boolean isFinalized(TimeNetworkStatus status) {
         return status.rollout() != null && status.rollout().finalizedAt() != null;
     }
@@ -282,14 +282,14 @@ final class TestCluster implements AutoCloseable {
                 .orElseGet(() -> TimeNetworkStatus.builder().build());
     }
 
-    /** Waits until the reconcile that finalized the rollout has ended too: the next one asks the nodes again. */
+    /** Waits until the reconcile that finalized the rollout has ended, which shows when the next one polls the nodes. */
     void awaitRest() {
         await("finalized", TestCluster::isFinalized);
         long asked = nodes.asked();
         awaitTrue("reconciled again", () -> nodes.asked() > asked);
     }
 
-    /** The operator stores a status first, and tells of it a moment later. */
+    /** Waits because the operator emits events shortly after it stores the status. */
     void awaitEvents(String... reasons) {
         awaitTrue("told " + List.of(reasons), () -> eventReasons().containsAll(List.of(reasons)));
     }
@@ -311,7 +311,7 @@ final class TestCluster implements AutoCloseable {
                 .getItems();
     }
 
-    /** Takes an object away at once, as a controller or the kubelet does that is done with it. */
+    /** Deletes an object without a grace period, as a controller or the kubelet finally does. */
     void remove(HasMetadata object) {
         client.resource(object).withGracePeriod(0).delete();
     }
@@ -333,7 +333,7 @@ final class TestCluster implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Who holds the {@link #LEASE}. */
+    /** The holder of the {@link #LEASE}. */
     Optional<String> leader() {
         return find(Lease.class, LEASE)
                 .map(lease -> lease.getSpec().getHolderIdentity())

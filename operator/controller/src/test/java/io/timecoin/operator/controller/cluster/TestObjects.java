@@ -13,7 +13,7 @@ import java.time.temporal.ChronoUnit;
 final class TestObjects {
     private TestObjects() {}
 
-    /** It admits only Pods of the restricted standard. */
+    /** A namespace that enforces the restricted Pod Security Standard. */
     static Namespace restrictedNamespace(String name) {
         return new NamespaceBuilder()
                 .withNewMetadata()
@@ -32,7 +32,7 @@ final class TestObjects {
                 .build();
     }
 
-    /** The Job with the status that the Job controller gives one that succeeded. */
+    /** The Job with the status that the Job controller sets on success. */
     static Job succeeded(Job job) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         return new JobBuilder(job)

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A TimeNetwork that the API server stores and the Java types cannot hold affects only itself. */
+/** A TimeNetwork that the API server accepts but the operator cannot deserialize affects no other network. */
 @ExtendWith(ApiServer.class)
 class UnreadableSpecIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -124,7 +124,7 @@ class UnreadableSpecIT {
                                                 && condition.getMessage().contains(field)));
     }
 
-    /** The waits of {@link TestCluster} read a typed TimeNetwork. */
+    /** The wait methods of {@link TestCluster} cannot be used, because they read a typed TimeNetwork. */
     private static void await(String what, BooleanSupplier condition) {
         Instant end = Instant.now().plus(LIMIT);
         while (!condition.getAsBoolean()) {

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** Gives each claim the volume that it asks for, and more when it asks for more. */
+/** Simulates a provisioner: gives each claim its requested volume, and expands it on request. */
 final class VolumeController {
     private final KubernetesClient client;
     private final Watches watches;
@@ -16,7 +16,7 @@ final class VolumeController {
         this.namespace = namespace;
     }
 
-    /** A claim that the watch shows out of date ends in a conflict, and is served in a later step. */
+    /** A stale cached claim causes a conflict, and is retried in a later step. */
     void step() {
         watches.all(PersistentVolumeClaim.class, namespace).stream()
                 .filter(claim -> !isServed(claim))

@@ -1,4 +1,4 @@
-/** A real API server with a scripted controller of StatefulSets and scripted nodes, and what the operator does there. */
+/** Tests of the operator against a real API server, with simulated controllers and scripted nodes. */
 @NullMarked
 package io.timecoin.operator.controller.cluster;
 

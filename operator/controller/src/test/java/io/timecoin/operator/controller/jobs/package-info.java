@@ -1,4 +1,4 @@
-/** Work on the data of masternodes that sleep. */
+/** Tests of the Jobs that work on the data of hibernated masternodes. */
 @NullMarked
 package io.timecoin.operator.controller.jobs;
 

@@ -1,4 +1,4 @@
-/** Masternodes that join and leave. */
+/** Tests of masternodes joining and leaving. */
 @NullMarked
 package io.timecoin.operator.controller.membership;
 

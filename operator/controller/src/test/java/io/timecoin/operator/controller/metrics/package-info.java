@@ -1,4 +1,4 @@
-/** What the operator counts, by its names. */
+/** Tests of the operator's metrics. */
 @NullMarked
 package io.timecoin.operator.controller.metrics;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What keeps a masternode from running is told, also where it is a container before the node. */
+/** The reason why a masternode is not running is reported, even if it lies in an init container. */
 class PodStatusViewTest {
     private static final String NODE_WAITS =
             "{name: node, state: {waiting: {reason: PodInitializing}}}";

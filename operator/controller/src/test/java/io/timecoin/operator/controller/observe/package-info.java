@@ -1,4 +1,4 @@
-/** Tests of looking. */
+/** Tests of observing the cluster and the nodes. */
 @NullMarked
 package io.timecoin.operator.controller.observe;
 

@@ -3,11 +3,13 @@ package io.timecoin.operator.controller.resources;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 
-/** Networks whose pool gold has what a test says. */
+/** Builds networks with custom settings for the pool gold. */
 final class GoldPool {
     private GoldPool() {}
 
-    /** @param settings fields of the pool, as YAML in one line */
+    /**
+     * @param settings the pool's fields, as single-line YAML
+     */
     static TimeNetwork network(String settings) {
         return TimeNetworkCodec.parse(
                 """

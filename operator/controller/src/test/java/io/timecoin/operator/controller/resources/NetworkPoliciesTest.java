@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The network's own policy lets those in whom its Services are offered to. */
+/** The network's NetworkPolicy admits the clients that its Services are exposed to. */
 class NetworkPoliciesTest {
     @ParameterizedTest
     @ValueSource(strings = {"NodePort", "LoadBalancer"})

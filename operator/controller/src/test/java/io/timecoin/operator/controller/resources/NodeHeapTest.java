@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The heap of a node follows the memory that its pool asks for. */
+/** A node's heap size follows its pool's memory settings. */
 class NodeHeapTest {
     private static final String VARIABLE = "_JAVA_OPTIONS";
     private static final Path FLAGS = Path.of("../../node-image/node/src/main/image/jvm.options");

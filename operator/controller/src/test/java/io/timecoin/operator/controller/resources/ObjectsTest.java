@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Whole objects against the files beside this test: a careless change of a builder restarts every masternode. */
+/** Compares whole objects with golden files, because an accidental change to a builder restarts every masternode. */
 class ObjectsTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final String NETWORK =

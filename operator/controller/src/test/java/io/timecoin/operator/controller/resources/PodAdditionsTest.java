@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import org.junit.jupiter.api.Test;
 
-/** What people add to the Pods of a pool. */
+/** Customizations of a pool's Pods. */
 class PodAdditionsTest {
     @Test
     void variablesComeFromSecretsAndConfigMaps() {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import org.junit.jupiter.api.Test;
 
-/** As whom the Pods run. */
+/** The user that the Pods run as. */
 class PodUserTest {
     @Test
     void thePlatformsOwnUserIsLeftToThePlatform() {

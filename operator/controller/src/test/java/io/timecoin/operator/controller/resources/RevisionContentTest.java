@@ -24,7 +24,7 @@ class RevisionContentTest {
               - {name: free, tier: Free}
             """;
 
-    /** Earlier operators gave their Pods a minute. */
+    /** Earlier operators set a 60-second grace period. */
     @Test
     void aRevisionOfAnotherGraceRestartsNobody() {
         RevisionContent earlier = withGrace(revision(NETWORK), 60);

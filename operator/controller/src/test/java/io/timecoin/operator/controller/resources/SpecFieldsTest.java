@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
-/** Every spec field is classified, and does what its class says. One that reaches the Pods without a new revision would never be rolled out. */
+/**
+ * Every spec field is classified and behaves according to its class. A field that changed the Pods without a new revision would never be
+ * rolled out.
+ */
 class SpecFieldsTest {
     private static final String FIELDS = "src/test/resources/spec-fields.csv";
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -39,11 +42,11 @@ class SpecFieldsTest {
             """;
 
     enum Effect {
-        /** A change is a new revision, which is rolled out. */
+        /** A change creates a new revision, which is rolled out. */
         RESTARTING,
-        /** A change leaves every Pod template as it is. */
+        /** A change affects no Pod template. */
         LIVE,
-        /** A change is refused. */
+        /** A change is rejected. */
         IMMUTABLE
     }
 

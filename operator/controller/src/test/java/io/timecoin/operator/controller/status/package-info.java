@@ -1,4 +1,4 @@
-/** Tests of what is told to people. */
+/** Tests of status reporting. */
 @NullMarked
 package io.timecoin.operator.controller.status;
 

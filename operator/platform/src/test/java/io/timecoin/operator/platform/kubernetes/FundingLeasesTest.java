@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class FundingLeasesTest {
     private static final ObjectMeta NETWORK = new ObjectMetaBuilder().withUid("1").build();
 
-    /** Nothing is asked of it: the Lease is in memory. */
+    /** Never called, because the Lease is kept in memory. */
     private static final KubernetesClient NOBODY =
             (KubernetesClient)
                     Proxy.newProxyInstance(

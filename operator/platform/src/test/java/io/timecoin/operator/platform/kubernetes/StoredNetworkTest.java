@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever an API server stores of a TimeNetwork can be listed, watched and read. */
+/** Every TimeNetwork that an API server can store can also be listed, watched and read. */
 class StoredNetworkTest {
     private static final KubernetesSerialization JSON = TolerantJson.serialization();
     private static final String YAML =
@@ -92,7 +92,7 @@ class StoredNetworkTest {
         assertThat(reading.hasSpec()).isTrue();
     }
 
-    /** As after the CRD of a later release was installed. */
+    /** This can happen after a later release's CRD was installed. */
     @Test
     void withoutARequiredFieldOnlyMetadataAndStatusAreLeft() {
         NetworkReading reading = stored(YAML.replace("tier: Gold", "tier: Platinum")).read();

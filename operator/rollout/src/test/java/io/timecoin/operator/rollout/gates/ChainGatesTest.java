@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Blocks and agreement, failing for each reason (rollouts.md, Gates). */
+/** Each failure reason of the blocks and agreement gates (rollouts.md, Gates). */
 class ChainGatesTest extends OnAHealthyNetwork {
     @Test
     void blocksAskForTheAdvance() {

@@ -8,7 +8,7 @@ import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.network.ContainerState;
 import org.junit.jupiter.api.Test;
 
-/** Handshakes, stability and membership, failing for each reason (rollouts.md, Gates). */
+/** Each failure reason of the handshakes, stability and membership gates (rollouts.md, Gates). */
 class ConnectionGatesTest extends OnAHealthyNetwork {
     @Test
     void handshakesAskForEveryPeer() {

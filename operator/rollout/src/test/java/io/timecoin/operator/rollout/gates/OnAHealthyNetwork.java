@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A network of four that is well, and ways to spoil what one masternode of it shows; gold-0 is judged. */
+/** Fixture: a healthy network of four, with ways to alter one masternode's reported state. The gates evaluate gold-0. */
 abstract class OnAHealthyNetwork {
 
     TimeNetworkSpec spec = Networks.spec(Networks.FOUR);

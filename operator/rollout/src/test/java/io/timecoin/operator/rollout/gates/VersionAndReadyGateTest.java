@@ -10,7 +10,7 @@ import io.timecoin.operator.rollout.network.Revision;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whether the right node runs and has caught up, failing for each reason (rollouts.md, Gates). */
+/** Each failure reason of the gates that check a node's version and readiness (rollouts.md, Gates). */
 class VersionAndReadyGateTest extends OnAHealthyNetwork {
     @Test
     void aNetworkThatIsWellPassesEveryGate() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What makes another revision, and what does not. */
+/** Which spec changes create a new revision. */
 class RevisionTest {
     private static final TimeNetworkSpec SPEC = Networks.spec(Networks.FOUR);
 

@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the network model. */
 @NullMarked
 package io.timecoin.operator.rollout.network;
 

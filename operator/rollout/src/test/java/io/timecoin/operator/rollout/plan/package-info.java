@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of rollout planning. */
 @NullMarked
 package io.timecoin.operator.rollout.plan;
 

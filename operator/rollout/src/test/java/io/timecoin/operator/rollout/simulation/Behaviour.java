@@ -1,24 +1,24 @@
 package io.timecoin.operator.rollout.simulation;
 
-/** What a node of some image does once it is started. */
+/** How an image's nodes behave after they start. */
 public enum Behaviour {
     GOOD,
-    /** Runs and answers, but its handshakes never complete. */
+    /** Runs and responds, but its handshakes never complete. */
     CANNOT_HANDSHAKE,
-    /** Ends shortly after each start. */
+    /** Exits shortly after each start. */
     CRASHES,
-    /** Runs, but answers nobody. */
+    /** Runs, but never responds. */
     HANGS,
-    /** Is no masternode: it knows no status. */
+    /** Is not a masternode, and serves no status. */
     ANSWERS_SOMETHING_ELSE,
     /** Never catches up. */
     NEVER_SYNCS,
-    /** Says that it is of the other network. */
+    /** Reports the wrong network type. */
     WRONG_NETWORK,
-    /** Reports another version than the image's tag. */
+    /** Reports a version that differs from the image tag. */
     WRONG_VERSION,
-    /** Takes part in everything but signs nothing. */
+    /** Participates normally, but signs nothing. */
     NEVER_SIGNS,
-    /** Decides blocks and approves no payments. */
+    /** Decides blocks, but approves no payments. */
     NEVER_APPROVES
 }

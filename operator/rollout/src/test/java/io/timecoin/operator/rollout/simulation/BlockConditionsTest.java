@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is said of blocks and of those who sign them is true at every look. */
+/** The conditions about blocks and their signers are accurate at every reconcile. */
 class BlockConditionsTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 
@@ -34,7 +34,7 @@ class BlockConditionsTest {
         }
     }
 
-    /** A joiner's first rollout may end while its nodes still meet the masternodes of the others. */
+    /** A joiner's first rollout may finish while its nodes are still connecting to the other owners' masternodes. */
     @Test
     void aQuorumThatWasLackingSinceTheStartIsNotRegained() {
         Scenario scenario = Scenario.running(FOUR);

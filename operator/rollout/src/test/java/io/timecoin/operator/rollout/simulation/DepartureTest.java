@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A masternode leaves only when the chain can do without its vote and its locks. */
+/** A masternode leaves only when the chain no longer needs its vote and its locks. */
 class DepartureTest {
     private static final Duration A_WHILE = Duration.ofSeconds(40);
 

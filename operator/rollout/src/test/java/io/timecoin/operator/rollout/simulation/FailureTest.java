@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of rollouts that go wrong (rollouts.md, When it fails). */
+/** Failed rollouts (rollouts.md, When it fails). */
 class FailureTest {
     private static final TimeNetworkSpec FOUR =
             Networks.withRollout(

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a platform finds of the nodes of a {@link FakeNetwork} at one moment, and what they answer.
+ * A snapshot of a {@link FakeNetwork}: what a platform observes of its nodes, and the status that they report.
  *
- * @param counted names of those that the chain counts
+ * @param counted the names of the chain's members
  */
 record FakeLook(
         Collection<FakeNode> nodes,
@@ -93,7 +93,7 @@ record FakeLook(
                 .withSeats(seats(node));
     }
 
-    /** Only voters receive the heartbeats of standbys. Without motions, nodes are of a release that reports no seats. */
+    /** Only voters receive standbys' heartbeats. Without motions, the nodes simulate a release that reports no seats. */
     private Seats seats(FakeNode self) {
         if (!seats.byMotion) {
             return Seats.UNTOLD;
@@ -146,7 +146,7 @@ record FakeLook(
                 recent);
     }
 
-    /** A node knows who signed the blocks that came since its start. */
+    /** A node knows the signers of only those blocks that were committed since it started. */
     private static long seen(FakeNode self, FakeNode other) {
         return other.lastSigned > self.heightAtStart ? other.lastSigned : 0;
     }

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A network of masternodes in virtual time: they restart, handshake, decide blocks while enough of them are together,
- * and answer for their status. What an image's nodes do is set by its revision. Where several people have masternodes, the name of
- * each begins with its owner and a slash, which no node tells.
+ * A network of masternodes in virtual time. They restart, handshake, decide blocks while they have a quorum, and report their status. Each
+ * revision defines how its nodes behave. With several owners, a masternode's name is prefixed with its owner and a slash, which the nodes
+ * do not report.
  */
 public final class FakeNetwork {
     private static final Duration COMMIT = Duration.ofMillis(100);
@@ -53,29 +53,29 @@ public final class FakeNetwork {
         now = start;
     }
 
-    /** A masternode of the genesis. */
+    /** Adds a genesis masternode. */
     public void add(String name, String pool, Tier tier, Optional<String> zone) {
         prepare(name, pool, tier, zone);
         admit(name);
     }
 
-    /** The genesis counts it. */
+    /** Makes the masternode a genesis member. */
     public void admit(String name) {
         members.add(name);
     }
 
-    /** What the platform makes ready before anything runs there; done again it changes nothing. */
+    /** Creates a masternode without starting it, as a platform does. Idempotent. */
     public void prepare(String name, String pool, Tier tier, Optional<String> zone) {
         removed.remove(name);
         nodes.putIfAbsent(name, new FakeNode(name, pool, tier, zone));
     }
 
-    /** The identity that a masternode has of its key, where the platform makes keys. */
+    /** Sets the node id derived from the masternode's key, for platforms that generate keys. */
     public void identify(String name, String nodeId) {
         node(name).nodeId = nodeId;
     }
 
-    /** The chain and the platform let masternodes join and leave. */
+    /** Allows masternodes to join and leave. */
     public void admitMasternodes() {
         admits = true;
     }
@@ -84,29 +84,29 @@ public final class FakeNetwork {
         return admits;
     }
 
-    /** Masternodes that are told to stop ask the others, and go when the chain can spare them. */
+    /** Enables coordinated shutdown: a masternode stops only when the others can keep a quorum. */
     public void askBeforeStopping() {
         asks = true;
     }
 
-    /** Counts the time without a quorum anew. */
+    /** Resets the count of steps without a quorum. */
     void forgetMissing() {
         withoutQuorum = 0;
     }
 
-    /** How many steps of time passed without a quorum. */
+    /** The number of time steps without a quorum. */
     public long stepsWithoutQuorum() {
         return withoutQuorum;
     }
 
-    /** The next block that is free for it changes the masternodes, unless something keeps the platform from it. */
+    /** Schedules a membership change for the next available block, unless the registration is blocked. */
     public void change(String name, boolean joins) {
         if (!obstacles.containsKey(name)) {
             changes.put(name, joins);
         }
     }
 
-    /** The coins that keep a masternode from being registered; empty text for none. */
+    /** Blocks a masternode's registration for lack of coins, with this message. An empty message unblocks it. */
     public void obstruct(String name, String sentence) {
         obstacles.put(name, new RegistrationBlocker(true, sentence));
         if (sentence.isEmpty()) {
@@ -114,7 +114,7 @@ public final class FakeNetwork {
         }
     }
 
-    /** Of a masternode that is removed nothing stays but its key, by which the platform knows it. */
+    /** A removed masternode leaves only its key, by which the platform identifies it. */
     public void remove(String name) {
         FakeNode node = node(name);
         nodes.remove(name);
@@ -125,13 +125,13 @@ public final class FakeNetwork {
         return members.contains(name);
     }
 
-    /** What the nodes of a revision do. */
+    /** Sets the behaviour of a revision's nodes. */
     public void define(Revision revision, Behaviour behaviour) {
         behaviours.put(revision.id(), behaviour);
         versions.put(revision.id(), revision.version());
     }
 
-    /** The clocks of the masternodes are ahead by so much. */
+    /** Sets the masternodes' clocks ahead by this amount. */
     void skewClocks(Duration ahead) {
         clockError = ahead;
     }
@@ -156,12 +156,12 @@ public final class FakeNetwork {
         return List.copyOf(nodes.keySet());
     }
 
-    /** Stamps and restarts a masternode, as a platform does. */
+    /** Assigns a revision and restarts the masternode, as a platform does. */
     public void assign(String name, String revision) {
         assign(name, revision, false);
     }
 
-    /** The same; one that the chain needs waits, unless it is to stop at once. */
+    /** Assigns a revision. A masternode that the quorum needs delays its restart, unless {@code atOnce} is set. */
     void assign(String name, String revision, boolean atOnce) {
         FakeNode node = node(name);
         node.assigned = revision;
@@ -173,7 +173,7 @@ public final class FakeNetwork {
         }
     }
 
-    /** From here on the chain cannot spare the masternode, or can again. */
+    /** Sets whether the quorum needs this masternode. */
     void need(String name, boolean needed) {
         FakeNode node = node(name);
         node.needed = needed;
@@ -182,19 +182,19 @@ public final class FakeNetwork {
         }
     }
 
-    /** People want it to restart as it is. */
+    /** Requests a restart without a revision change. */
     public void wantRestart(String name) {
         node(name).restartWanted = true;
     }
 
-    /** In this pool these revisions run alike. */
+    /** Marks these revisions as equivalent for this pool. */
     public void runAlike(String pool, Set<String> revisions) {
         nodes.values().stream()
                 .filter(node -> node.pool.equals(pool))
                 .forEach(node -> node.alike = revisions);
     }
 
-    /** How often the masternode was started. */
+    /** How many times the masternode has started. */
     public int starts(String name) {
         return node(name).instances;
     }
@@ -207,7 +207,7 @@ public final class FakeNetwork {
         begin(node(name));
     }
 
-    /** A platform keeps those stopped that sleep, and runs them again as they were. */
+    /** Stops the hibernated masternodes and resumes the others unchanged, as a platform does. */
     void sleep(Predicate<String> isAsleep) {
         for (FakeNode node : nodes.values()) {
             if (isAsleep.test(node.name)) {
@@ -220,12 +220,12 @@ public final class FakeNetwork {
         }
     }
 
-    /** The operator does not reach the masternode, the others do. */
+    /** Makes the masternode unreachable for the operator, but not for its peers. */
     public void hide(String name, boolean hidden) {
         node(name).hidden = hidden;
     }
 
-    /** The host of a masternode is gone until it is repaired; nothing starts there. */
+    /** Takes a masternode's host down, or brings it back. Nothing starts on it while it is down. */
     public void breakHost(String name, boolean broken) {
         FakeNode node = node(name);
         node.hostBroken = broken;
@@ -236,7 +236,7 @@ public final class FakeNetwork {
         return node(name).hostBroken;
     }
 
-    /** No registry has the image of this revision. */
+    /** Makes this revision's image impossible to pull. */
     public void loseImage(Revision revision) {
         missingImages.add(revision.id());
     }
@@ -245,7 +245,7 @@ public final class FakeNetwork {
         return node(name).running;
     }
 
-    /** Lets time pass, in small steps. */
+    /** Advances time in small steps. */
     public void advance(Duration time) {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
@@ -260,7 +260,7 @@ public final class FakeNetwork {
         }
     }
 
-    /** One goes at a time; where no blocks come, nobody is asked. */
+    /** Masternodes stop one at a time. On a halted chain they stop without asking. */
     private void letOneGo() {
         int live = live();
         if (asks && (live == 0 || live > quorum().votes())) {
@@ -271,7 +271,7 @@ public final class FakeNetwork {
         }
     }
 
-    /** What the platform of one owner sees. */
+    /** The observation of one owner's platform. */
     public Observation observeThoseOf(String owner) {
         Map<String, String> ids = new LinkedHashMap<>();
         List<Masternode> own = new ArrayList<>();
@@ -284,17 +284,16 @@ public final class FakeNetwork {
         return new Observation(own, new RegistrationState(ids, obstacles, admits), now);
     }
 
-    /** How many masternodes can decide a block together now. */
+    /** The number of masternodes that can currently decide a block together. */
     public int live() {
         return voters().size();
     }
 
-    /** Whether this masternode is one of those. */
+    /** Whether this masternode is counted by {@link #live}. */
     public boolean isLive(String name) {
         return voters().contains(node(name));
     }
 
-    /** What a platform sees. */
     public Observation observe() {
         return observeThoseOf("");
     }
@@ -303,7 +302,7 @@ public final class FakeNetwork {
         return Stream.concat(nodes.values().stream(), removed.values().stream());
     }
 
-    /** What a platform sees of one masternode. */
+    /** One masternode as a platform observes it. */
     public Masternode observe(String name) {
         return masternode(node(name));
     }
@@ -343,7 +342,7 @@ public final class FakeNetwork {
         }
     }
 
-    /** The voters take the seat of a silent one. */
+    /** Unseats a silent voter. */
     void unseat(String name) {
         members.remove(name);
         seats.standbys.add(name);

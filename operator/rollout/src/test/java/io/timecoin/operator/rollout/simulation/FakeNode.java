@@ -47,7 +47,7 @@ final class FakeNode {
         this.nodeId = "id-" + name;
     }
 
-    /** As its owner and the chain name it. */
+    /** The name without the owner prefix. */
     String ownName() {
         return name.substring(name.indexOf('/') + 1);
     }
@@ -72,7 +72,7 @@ final class FakeNode {
         return !stopped && !imageMissing && !hostBroken && !upAt.isAfter(now);
     }
 
-    /** Whether it speaks with other nodes. */
+    /** Whether it communicates with other nodes. */
     boolean isReachable(Instant now) {
         return isUp(now)
                 && behaviour != Behaviour.HANGS

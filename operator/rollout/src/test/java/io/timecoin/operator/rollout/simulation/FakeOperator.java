@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A platform around the decision core, as thin as one can be. It remembers nothing: the status goes through JSON after
- * each step, as if another process went on from there. At each action it checks what the core promises.
+ * A minimal platform around the rollout core. It is stateless: the status goes through JSON after each step, as if another process took
+ * over. It checks the core's guarantees at each action.
  */
 public final class FakeOperator {
     private static final JsonMapper JSON =
@@ -40,13 +40,13 @@ public final class FakeOperator {
         this(network, "");
     }
 
-    /** The operator of one of several owners, whose masternodes are named after it. */
+    /** The operator of one of several owners, whose masternode names have the prefix {@code owner}. */
     FakeOperator(FakeNetwork network, String owner) {
         this.network = network;
         this.owner = owner;
     }
 
-    /** What one leader read before it decided. */
+    /** The state that a leader read before deciding. */
     public record Read(String status, int version, Observation observed, Instant now) {}
 
     public Read read() {
@@ -57,7 +57,7 @@ public final class FakeOperator {
         return Rollout.decide(resource, read.observed(), parse(read.status()), read.now());
     }
 
-    /** Stores the status unless another leader did since; false for a conflict. */
+    /** Stores the status. Returns false if another leader has written it since the read. */
     public boolean store(Read read, Decision decision) {
         if (read.version() != storedVersion) {
             return false;
@@ -115,7 +115,7 @@ public final class FakeOperator {
         }
     }
 
-    /** One undisturbed pass. */
+    /** Runs one uninterrupted reconcile. */
     public Decision step(TimeNetwork resource) {
         Read read = read();
         Decision decision = decide(resource, read);

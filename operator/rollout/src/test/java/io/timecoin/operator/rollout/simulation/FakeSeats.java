@@ -14,7 +14,7 @@ final class FakeSeats {
     final Set<String> standbys = new TreeSet<>();
     final Set<String> unseated = new TreeSet<>();
 
-    /** Standbys whose heartbeats reach nobody. */
+    /** Standbys whose heartbeats are not delivered. */
     final Set<String> unheard = new TreeSet<>();
 
     /** Voters that have asked to leave, and wait for their motion. */
@@ -25,17 +25,17 @@ final class FakeSeats {
 
     private final Set<Endorsement> endorsements = new HashSet<>();
 
-    /** Whether a registration makes a standby, as under rule set 3. */
+    /** Whether a registration creates a standby, as under rule set 3. */
     boolean byMotion;
 
-    /** Whether voters make no motions for now. */
+    /** Whether voters have stopped proposing motions. */
     boolean stalled;
 
     void endorse(String owner, String masternode) {
         endorsements.add(new Endorsement(owner, masternode));
     }
 
-    /** Takes the next standby that follows the chain and that a quorum endorses off the list. */
+    /** Removes and returns the next standby that is synced and endorsed by a quorum. */
     Optional<String> takeNext(Set<String> voters, Predicate<String> isAtHead) {
         int quorum = new Quorum(voters.size()).votes();
         Optional<String> next =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A plan is compared with what the network then does. */
+/** Compares a change plan with what the network then does. */
 class ForecastTest {
     private static final TimeNetworkSpec FOUR = ScalingTest.admitting("Free");
     private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -285,7 +285,7 @@ class ForecastTest {
                 scenario.resource(), observed, scenario.status(), scenario.network.now(), false);
     }
 
-    /** The plan of one who knows the network by its status alone. */
+    /** The plan computed from the stored status alone. */
     private static ChangePlan planByStatus(Scenario scenario, TimeNetworkSpec before) {
         TimeNetwork known = Networks.resource(before);
         known.setStatus(scenario.status());
@@ -302,10 +302,10 @@ class ForecastTest {
         return plan.steps().stream().map(step -> step.masternode() + " " + step.step()).toList();
     }
 
-    /** What a network did: the waves that it named and who joined or left. */
+    /** The observed waves, the masternodes that joined or left, and the duration. */
     private record Seen(List<List<String>> waves, List<String> steps, Duration took) {}
 
-    /** Follows the network until nothing is left to do. */
+    /** Runs the network until it is idle. */
     private static Seen follow(Scenario scenario) {
         List<List<String>> waves = new ArrayList<>();
         List<String> steps = new ArrayList<>();

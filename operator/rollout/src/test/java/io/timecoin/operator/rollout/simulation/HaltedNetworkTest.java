@@ -13,7 +13,7 @@ import io.timecoin.operator.rollout.reconcile.EventReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Rollouts of networks whose blocks have stopped, and what is none. */
+/** Rollouts on a halted chain, and cases that must not count as a halt. */
 class HaltedNetworkTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Masternodes that sleep, so that people can repair them. */
+/** Hibernation of individual masternodes for repair. */
 class HibernatedNodesTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
     private static final TimeNetworkSpec SEVEN = Networks.gold(7);

@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A network that sleeps, and goes on with its chain. */
+/** Hibernates a network, then resumes its chain. */
 class HibernationTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
     private static final Duration NIGHT = Duration.ofHours(1);

@@ -20,15 +20,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The operator is killed between any two steps, its writes get lost or meet those of another leader, and masternodes fail
- * by themselves. Whatever the order, no masternode is taken that the quorum cannot spare, every good rollout completes and
- * every bad one is taken back.
+ * The operator is killed between any two steps, its writes are lost or conflict with another leader's, and masternodes fail. In every
+ * order, no restart breaks the quorum, every good rollout completes and every bad one is rolled back.
  */
 class InterruptedRolloutTest {
     private static final Duration PATIENCE = Duration.ofHours(2);
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 16);
 
-    /** A rollout under disturbance, a function of its seed. */
+    /** A rollout with injected faults, determined by its seed. */
     private static final class Story {
         private final Random random;
         private final Scenario scenario;
@@ -62,7 +61,7 @@ class InterruptedRolloutTest {
                     && rollout.step() == expected;
         }
 
-        /** One pass of a leader that may be stale, or be killed before it stores or before it acts. */
+        /** One reconcile by a leader that may be stale, or may be killed before it stores or acts. */
         private void pass(TimeNetwork resource) {
             FakeOperator operator = scenario.operator;
             FakeOperator.Read fresh = operator.read();
@@ -81,7 +80,7 @@ class InterruptedRolloutTest {
             }
         }
 
-        /** At most one masternode at a time fails by itself, and comes back after a while. */
+        /** At most one masternode fails at a time, and it recovers after a while. */
         private void disturb() {
             if (!failures) {
                 return;
@@ -123,7 +122,7 @@ class InterruptedRolloutTest {
     @ParameterizedTest
     @EnumSource(
             value = Behaviour.class,
-            // A store that was lost is no fault of the image: PaymentsFinal tells of it.
+            // A lost store is not the image's fault; the PaymentsFinal condition reports it.
             names = {"GOOD", "NEVER_APPROVES"},
             mode = EnumSource.Mode.EXCLUDE)
     void aBadRolloutIsTakenBack(Behaviour behaviour) {

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What Flux makes of a network: it is current only while it runs its spec. */
+/** The status that Flux computes: a network is Current only while it runs its spec. */
 class KstatusTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 
@@ -92,7 +92,7 @@ class KstatusTest {
         assertThat(Kstatus.addTo(status, status, scenario.network.now())).isEqualTo(status);
     }
 
-    /** All that was said before the rollout came to this step. */
+    /** Every summary reported before the rollout reached this step. */
     private static Set<String> summariesUntil(Scenario scenario, RolloutStep step) {
         Set<String> said = new TreeSet<>();
         scenario.tick();

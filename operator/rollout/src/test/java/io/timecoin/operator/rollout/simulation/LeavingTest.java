@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Masternodes that go on signing after they were told to stop, until the chain can spare them. */
+/** Masternodes that keep signing after a stop request, until the others can keep a quorum without them. */
 class LeavingTest {
     private static final TimeNetworkSpec SIX = Networks.gold(6);
 
@@ -89,7 +89,7 @@ class LeavingTest {
                 .containsExactly("True");
     }
 
-    /** As a Pod is between its deletion and the signal. */
+    /** Simulates a Pod between its deletion and the termination signal. */
     private static Masternode deleted(Masternode one) {
         return new Masternode(
                 one.name(),

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the status makes of nodes that report a halt, a lost quorum or a peer that flaps. */
+/** How the status reflects nodes that report a halt, a lost quorum or a flapping peer. */
 class NodeReportsTest {
     private static final String UNKNOWN_RULES = "the chain follows rules 9";
 
@@ -91,7 +91,7 @@ class NodeReportsTest {
                 .state();
     }
 
-    /** The decision if this masternode's answer had these fields, in JSON with single quotes. */
+    /** The decision if this masternode's status had these fields, given as JSON with single quotes. */
     private Decision decideWhere(String name, String fields) throws IOException {
         Observation seen = scenario.network.observe();
         Masternode one = scenario.network.observe(name);

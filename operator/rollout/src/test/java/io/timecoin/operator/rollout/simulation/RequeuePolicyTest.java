@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rollout does not wait for its next sample when something falls due before. */
+/** A rollout is requeued before its next sample if something is due earlier. */
 class RequeuePolicyTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
     private static final Duration INTERVAL = FOUR.rollout().gates().interval().duration();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Who restarts, and who does not. */
+/** Which masternodes restart. */
 class RestartTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 

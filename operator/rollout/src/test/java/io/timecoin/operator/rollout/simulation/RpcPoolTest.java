@@ -14,11 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes of tier None on a network's own chain: rolled out and scaled like masternodes, and never counted. */
+/** Nodes of tier None on a network's own chain are rolled out and scaled like masternodes, but never count towards the quorum. */
 class RpcPoolTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    /** The position of their pool in the spec. */
+    /** The index of their pool in the spec. */
     private static final int RPC_POOL = Networks.spec(Networks.FOUR).masternodes().size();
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Masternodes join and leave as replicas ask for it. */
+/** Masternodes join and leave when {@code replicas} changes. */
 class ScalingTest {
     private static final TimeNetworkSpec FOUR = admitting("Free");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -188,7 +188,7 @@ class ScalingTest {
         return scenario.network.quorum().members();
     }
 
-    /** Assignments of those who are new, and what was asked of the chain, each once. */
+    /** The distinct assignments of new masternodes and membership requests. */
     private static List<String> changes(Scenario scenario) {
         return scenario.operator.actions().stream().flatMap(ScalingTest::words).distinct().toList();
     }

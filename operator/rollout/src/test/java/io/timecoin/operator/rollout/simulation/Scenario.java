@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A network with its operator, once a second, told as a story. */
+/** Drives a fake network and its operator in one-second steps. */
 public final class Scenario {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -48,7 +48,7 @@ public final class Scenario {
         }
     }
 
-    /** A network that nobody has started. */
+    /** A network that has not started yet. */
     public static Scenario fresh(TimeNetworkSpec spec) {
         return new Scenario(spec);
     }
@@ -70,7 +70,7 @@ public final class Scenario {
         return scenario;
     }
 
-    /** Asks for so many masternodes in a pool. */
+    /** Sets a pool's replicas. */
     public Scenario scale(int pool, int replicas) {
         return apply(
                 Networks.edit(
@@ -79,7 +79,7 @@ public final class Scenario {
                 Behaviour.GOOD);
     }
 
-    /** A person means so many masternodes. */
+    /** Confirms the intended number of masternodes, as a user would. */
     public Scenario confirm(int masternodes) {
         return annotate(ReconcileInput.CONFIRMED_SIZE, Integer.toString(masternodes));
     }
@@ -90,7 +90,7 @@ public final class Scenario {
         return this;
     }
 
-    /** Writes another spec, whose revision behaves so. */
+    /** Applies a new spec whose revision has this behaviour. */
     public Scenario apply(TimeNetworkSpec next, Behaviour behaviour) {
         spec = next;
         prepare(next, pool -> network.admitsMasternodes() || pool.tier() == Tier.NONE);
@@ -125,13 +125,13 @@ public final class Scenario {
         return operator.messages(reason);
     }
 
-    /** One pass, then a second. */
+    /** Reconciles once, then advances one second. */
     public void tick() {
         operator.step(resource());
         network.advance(TICK);
     }
 
-    /** What is wanted of the network. */
+    /** The TimeNetwork with the current spec and annotations. */
     public TimeNetwork resource() {
         TimeNetwork resource = Networks.resource(spec);
         resource.getMetadata().setAnnotations(annotations);
@@ -146,7 +146,7 @@ public final class Scenario {
         return this;
     }
 
-    /** Runs until the status is so, and tells how long that took. */
+    /** Runs until the status satisfies the condition, and returns the elapsed time. */
     public Duration runUntil(Duration atMost, Predicate<TimeNetworkStatus> condition) {
         Instant start = network.now();
         while (!condition.test(status())) {
@@ -169,7 +169,7 @@ public final class Scenario {
                                 && status.rollout().deadlineAt() != null);
     }
 
-    /** Runs until the rollout of the spec has come to this. */
+    /** Runs until the rollout of the current spec reaches this step. */
     public Duration runUntil(RolloutStep step) {
         String revision = Revision.of(spec).id();
         return runUntil(

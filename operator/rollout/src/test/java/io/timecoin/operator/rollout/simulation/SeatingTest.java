@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Under rule set 3 a registration makes a standby, which votes once a quorum endorses it. */
+/** Under rule set 3, a registration creates a standby, which votes once a quorum endorses it. */
 class SeatingTest {
     private static final Duration A_WHILE = Duration.ofSeconds(40);
     private static final String GUEST = "guest/";

@@ -12,7 +12,7 @@ import java.util.Collections;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every status goes to etcd and to every watcher, and an object may have 1.5 MB. */
+/** Every status is sent to etcd and to every watcher, and objects are limited to 1.5 MB. */
 class StatusSizeTest {
     private static final int LONGEST_HISTORY = 100;
 

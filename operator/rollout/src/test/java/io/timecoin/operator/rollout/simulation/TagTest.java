@@ -7,7 +7,7 @@ import io.timecoin.operator.rollout.Networks;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An image may have any tag; one that is a version has to be that of its nodes (FailureTest). */
+/** An image may have any tag, but a version tag must match the version that its nodes report (FailureTest). */
 class TagTest {
     @ParameterizedTest
     @ValueSource(strings = {"stable", "a1b2c3d"})

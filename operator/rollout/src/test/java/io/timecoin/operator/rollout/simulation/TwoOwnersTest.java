@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Two people have masternodes on one chain, under the same names, and each has an operator that knows only its own. */
+/** Two owners run masternodes with the same names on one chain. Each has an operator that knows only its own masternodes. */
 class TwoOwnersTest {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
     private static final String ANNA = "anna/";
@@ -155,7 +155,7 @@ class TwoOwnersTest {
                 .isEqualTo(spare);
     }
 
-    /** Lets both start their masternodes, and forgets how that went. */
+    /** Starts both owners' masternodes, then resets the recorded history. */
     private void run(int annaHas, int bertHas) {
         annaWants = Networks.gold(annaHas);
         bertWants = Networks.gold(bertHas);

@@ -24,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whole rollouts that go well, whatever happens around them. */
+/** Complete rollouts that succeed under various conditions. */
 class UpgradeTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 

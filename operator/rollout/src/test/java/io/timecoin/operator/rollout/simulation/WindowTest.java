@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rollouts that wait until masternodes may be replaced. The network starts on a Sunday, at midnight in UTC. */
+/** Rollouts that wait for their time window. The network starts on a Sunday at midnight UTC. */
 class WindowTest {
     private static final TimeNetworkSpec FOUR = Networks.spec(Networks.FOUR);
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What status tells of the masternodes of a chain, of which gold-0 alone is one's own. */
+/** The status of a chain's masternodes, of which only gold-0 belongs to this network. */
 class ChainMembersTest {
     private static final ChainStatus CHAIN = new ChainStatus(0, null, null, null, 0, 0, null, 0);
 

@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Programs wait for these words, as in {@code kubectl wait}: every released one is there. */
+/** Every released reason still exists, because programs such as {@code kubectl wait} depend on them. */
 class ReleasedReasonsTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/reasons.txt");
 

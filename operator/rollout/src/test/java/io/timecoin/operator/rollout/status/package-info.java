@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of conditions and status fields. */
 @NullMarked
 package io.timecoin.operator.rollout.status;
 

@@ -90,7 +90,7 @@ class CommandLineTest {
         assertThat(output()).contains("there is no file");
     }
 
-    /** Without an image nothing starts, and the file is there. */
+    /** No node starts because there is no image, but the manifest is written. */
     @ParameterizedTest
     @CsvSource({
         "testnet, 0, NONE, 1",

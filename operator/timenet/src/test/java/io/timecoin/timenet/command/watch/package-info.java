@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of watching a network. */
 @NullMarked
 package io.timecoin.timenet.command.watch;
 

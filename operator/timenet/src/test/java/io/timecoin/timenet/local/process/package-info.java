@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of local node processes. */
 @NullMarked
 package io.timecoin.timenet.local.process;
 

@@ -52,7 +52,7 @@ class NodeProvisionerTest {
                         silver.key().toString());
     }
 
-    /** A network that was joined, with an address for others. */
+    /** Uses a network that joined a chain and advertises an address. */
     @Test
     void aNodeThatJoinsAsksForTheGenesisWhichTheFirstGivesToAll() throws IOException {
         NetworkFolder network = network();

@@ -46,7 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** timenet plan on a network that ran once and is down: nothing of it changes. */
+/** {@code timenet plan} changes no file of a stopped network. */
 class PlanTest {
     private static final String YAML =
             TestNetworks.YAML.replace("blockInterval: 2s", "blockInterval: 2s, admission: Free");
@@ -214,7 +214,7 @@ class PlanTest {
         return written.toString(StandardCharsets.UTF_8);
     }
 
-    /** Each file of the network with when it was written. */
+    /** Each file of the network with its modification time. */
     private List<String> files() throws IOException {
         try (Stream<Path> all = Files.walk(folder.resolve("state"))) {
             return all.map(file -> file + " " + file.toFile().lastModified()).sorted().toList();

@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of a local network's stored state. */
 @NullMarked
 package io.timecoin.timenet.local.state;
 

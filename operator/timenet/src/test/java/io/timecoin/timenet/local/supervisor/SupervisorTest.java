@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the supervisor does with a network that ran once. */
+/** How the supervisor handles a network that has run before. */
 class SupervisorTest {
     private final NetworkFolder network;
     private final ImageStore images;

@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests of the supervisor. */
 @NullMarked
 package io.timecoin.timenet.local.supervisor;
 
