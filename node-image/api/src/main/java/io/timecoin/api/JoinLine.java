@@ -1,7 +1,6 @@
 package io.timecoin.api;
 
 import io.timecoin.node.status.JoinString;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

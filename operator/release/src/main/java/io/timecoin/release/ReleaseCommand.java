@@ -8,10 +8,6 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.container.ContainerBuild;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Implements {@code timenet release}, which builds all release artifacts. */
 @Command(

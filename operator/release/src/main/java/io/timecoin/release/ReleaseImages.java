@@ -8,7 +8,6 @@ import io.timecoin.timenet.container.ImageIndex;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.testnet.TestnetLayout;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,18 +7,15 @@ import io.timecoin.cli.Version;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timecli.TimeCliCommand;
 import io.timecoin.timenet.command.TimenetCommand;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import picocli.CommandLine;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** The version is set in the root pom. Files that are used without a build repeat it; {@code -Ddocs.update=true} rewrites them. */
 class VersionTest {

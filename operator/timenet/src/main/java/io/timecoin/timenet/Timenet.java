@@ -3,7 +3,6 @@ package io.timecoin.timenet;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.TimenetCommand;
 import io.timecoin.timenet.local.AotTrainingRun;
-
 import java.io.IOException;
 import java.util.List;
 

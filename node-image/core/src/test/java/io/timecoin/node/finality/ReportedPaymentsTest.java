@@ -1,8 +1,7 @@
 package io.timecoin.node.finality;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.certificate.finality.LockReport;
 import io.timecoin.node.chain.Bincode;

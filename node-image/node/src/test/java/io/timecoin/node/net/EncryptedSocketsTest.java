@@ -1,8 +1,7 @@
 package io.timecoin.node.net;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.timecoin.node.address.PeerAddress;
 import io.timecoin.node.crypto.Bytes;

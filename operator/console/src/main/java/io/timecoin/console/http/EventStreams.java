@@ -1,11 +1,9 @@
 package io.timecoin.console.http;
 
 import com.sun.net.httpserver.HttpExchange;
-
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.Sha256;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

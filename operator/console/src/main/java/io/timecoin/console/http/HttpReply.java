@@ -2,7 +2,6 @@ package io.timecoin.console.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-
 import org.jspecify.annotations.Nullable;
 
 /** The response to an HTTP request, which {@link Exchanges} sends. */

@@ -1,7 +1,6 @@
 package io.timecoin.console.http;
 
 import com.sun.net.httpserver.HttpExchange;
-
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

@@ -5,7 +5,6 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
-
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

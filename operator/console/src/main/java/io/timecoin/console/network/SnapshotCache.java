@@ -3,7 +3,6 @@ package io.timecoin.console.network;
 import io.timecoin.api.NodeAccess;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -3,10 +3,8 @@ package io.timecoin.console.page;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.node.status.NodeStatus;
-
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

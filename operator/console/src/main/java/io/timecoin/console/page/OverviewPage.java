@@ -3,7 +3,6 @@ package io.timecoin.console.page;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.SeatsStatus;
@@ -11,7 +10,6 @@ import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.node.status.StatusCodec;
 import io.timecoin.operator.platform.health.HealthSummary;
-
 import java.util.Optional;
 
 /** Builds the start page, which shows the network's health, masternodes and recent blocks. */

@@ -1,7 +1,6 @@
 package io.timecoin.console.page;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-
 import io.timecoin.api.RpcClient;
 import io.timecoin.api.RpcException;
 import io.timecoin.console.chart.SampleHistory;
@@ -13,7 +12,6 @@ import io.timecoin.console.network.NetworkSnapshot;
 import io.timecoin.console.network.RefusedException;
 import io.timecoin.console.network.SnapshotCache;
 import io.timecoin.console.network.WatchedNetwork;
-
 import java.io.IOException;
 import java.util.Optional;
 

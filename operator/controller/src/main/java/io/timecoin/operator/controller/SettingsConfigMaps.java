@@ -10,7 +10,6 @@ import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.resources.ConfigMaps;
 import io.timecoin.operator.controller.resources.NodeConfigFile;
 import io.timecoin.operator.platform.kubernetes.Names;
-
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -8,7 +8,6 @@ import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.node.masternode.AdmissionRule;
-
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.timecoin.operator.platform;
 
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
-
 import java.util.List;
 import java.util.Optional;
 

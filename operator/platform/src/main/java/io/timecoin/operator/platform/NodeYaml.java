@@ -4,10 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-
 import io.timecoin.crds.v1alpha1.spec.JoinSpec;
 import io.timecoin.node.settings.Setting;
-
 import java.io.UncheckedIOException;
 
 /**

@@ -5,7 +5,6 @@ import io.timecoin.api.RpcClient;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.wallet.OwnedKey;
-
 import java.time.InstantSource;
 import java.util.Optional;
 

@@ -6,7 +6,6 @@ import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

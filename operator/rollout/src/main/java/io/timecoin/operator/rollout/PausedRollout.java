@@ -4,7 +4,6 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.Transition;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
-
 import java.time.Duration;
 import java.time.Instant;
 

@@ -27,7 +27,6 @@ import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -15,7 +15,6 @@ import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.Progress;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

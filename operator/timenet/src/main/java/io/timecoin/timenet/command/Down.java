@@ -8,12 +8,10 @@ import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
-
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-
-import java.io.IOException;
 
 /** Implements {@code timenet down}, which stops a network and optionally deletes its data. */
 @Command(

@@ -18,7 +18,6 @@ import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.RunningNodes;
 import io.timecoin.timenet.recovery.RecoveryTarget;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

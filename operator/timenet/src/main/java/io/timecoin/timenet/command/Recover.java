@@ -12,11 +12,6 @@ import io.timecoin.timenet.recovery.RecoveryOptions;
 import io.timecoin.timenet.recovery.RecoveryRun;
 import io.timecoin.timenet.recovery.RecoveryTarget;
 import io.timecoin.timenet.recovery.UnmanagedNodes;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,6 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Implements {@code timenet recover}, which continues a chain that has permanently lost its quorum. */
 @Command(

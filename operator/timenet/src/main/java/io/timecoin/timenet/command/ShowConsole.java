@@ -12,14 +12,12 @@ import io.timecoin.timenet.local.ServedConsole;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet console}, which prints the web console's URL and forwards or serves it if needed. */
 @Command(

@@ -10,11 +10,9 @@ import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.output.NetworkScreen;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
-
+import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-
-import java.time.Duration;
 
 /** Implements {@code timenet status}, which prints or watches a network's status. */
 @Command(name = "status", description = "Shows a network's status and any unhealthy conditions.")

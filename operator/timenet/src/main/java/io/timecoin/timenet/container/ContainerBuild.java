@@ -11,7 +11,6 @@ import io.timecoin.timenet.image.TrainedCaches;
 import io.timecoin.timenet.image.Training;
 import io.timecoin.timenet.local.NodeTraining;
 import io.timecoin.timenet.testnet.TestnetLayout;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

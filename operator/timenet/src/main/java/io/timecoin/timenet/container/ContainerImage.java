@@ -1,9 +1,7 @@
 package io.timecoin.timenet.container;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
-
 import io.timecoin.crds.v1alpha1.ImageReference;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -19,13 +19,11 @@ import com.google.cloud.tools.jib.api.buildplan.Platform;
 import com.google.cloud.tools.jib.api.buildplan.Port;
 import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
 import com.google.cloud.tools.jib.json.JsonTemplateMapper;
-
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.NativeCode;
-
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

@@ -1,11 +1,9 @@
 package io.timecoin.timenet.container;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
-
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.Fingerprint;
 import io.timecoin.cli.context.StateFiles;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

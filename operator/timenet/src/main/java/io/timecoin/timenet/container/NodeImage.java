@@ -1,11 +1,9 @@
 package io.timecoin.timenet.container;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
-
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.node.chain.NetworkType;
 import io.timecoin.timenet.image.Image;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

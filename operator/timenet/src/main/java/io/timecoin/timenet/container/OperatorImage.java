@@ -1,12 +1,10 @@
 package io.timecoin.timenet.container;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
-
 import io.timecoin.crds.v1alpha1.ImageReference;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,6 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.timenet.image.Architecture;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

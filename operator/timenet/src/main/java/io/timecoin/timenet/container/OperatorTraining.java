@@ -8,7 +8,6 @@ import io.timecoin.cli.context.StateFiles;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.NativeCode;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -6,7 +6,6 @@ import io.timecoin.cli.context.Fingerprint;
 import io.timecoin.timenet.image.AotCache;
 import io.timecoin.timenet.image.Distribution;
 import io.timecoin.timenet.image.NativeCode;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

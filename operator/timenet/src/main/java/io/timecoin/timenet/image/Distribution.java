@@ -2,7 +2,6 @@ package io.timecoin.timenet.image;
 
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.StateFiles;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -6,7 +6,6 @@ import io.timecoin.operator.platform.GenesisFile;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.timenet.platform.NetworkAccess;
-
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
-
 import java.net.HttpURLConnection;
 import java.util.Optional;
 

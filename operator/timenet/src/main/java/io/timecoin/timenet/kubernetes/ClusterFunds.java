@@ -12,7 +12,6 @@ import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.timenet.load.Funds;
 import io.timecoin.wallet.OwnedKey;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
-
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,7 +1,6 @@
 package io.timecoin.timenet.kubernetes;
 
 import io.timecoin.cli.CommandException;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

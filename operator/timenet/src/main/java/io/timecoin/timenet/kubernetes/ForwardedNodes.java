@@ -8,7 +8,6 @@ import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
 import io.timecoin.timenet.platform.RunningNodes;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

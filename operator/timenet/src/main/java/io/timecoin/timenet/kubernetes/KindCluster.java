@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.cli.context.StateFiles;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 

@@ -3,7 +3,6 @@ package io.timecoin.timenet.kubernetes;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.timecoin.cli.CommandException;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 

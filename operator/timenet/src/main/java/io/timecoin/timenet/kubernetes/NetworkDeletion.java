@@ -14,7 +14,6 @@ import io.timecoin.operator.platform.SharedChain;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
-
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;

@@ -14,7 +14,6 @@ import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.health.HealthSummary;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.timenet.output.ResourceText;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -19,7 +19,6 @@ import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -13,7 +13,6 @@ import io.timecoin.timenet.local.supervisor.Supervisor;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
-
 import java.io.IOException;
 import java.util.Optional;
 

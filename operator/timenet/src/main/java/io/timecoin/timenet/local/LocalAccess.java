@@ -7,7 +7,6 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.timenet.platform.NetworkAccess;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

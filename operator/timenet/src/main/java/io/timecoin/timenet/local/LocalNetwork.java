@@ -35,7 +35,6 @@ import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.RunningNodes;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,7 +22,6 @@ import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,6 @@ import io.timecoin.crds.v1alpha1.status.ChainStatus;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

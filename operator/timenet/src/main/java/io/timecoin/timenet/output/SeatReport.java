@@ -4,7 +4,6 @@ import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.status.SeatsStatus;
 import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

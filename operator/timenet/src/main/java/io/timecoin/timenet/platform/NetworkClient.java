@@ -10,7 +10,6 @@ import io.timecoin.timenet.load.Funds;
 import io.timecoin.timenet.output.NetworkReport;
 import io.timecoin.timenet.output.ResourceText;
 import io.timecoin.timenet.output.StatusLines;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

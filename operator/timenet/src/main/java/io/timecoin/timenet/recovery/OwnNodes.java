@@ -12,7 +12,6 @@ import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.status.NodeStatus;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.rollout.network.Health;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import io.timecoin.node.certificate.recovery.RecoveryPlan;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -16,7 +16,6 @@ import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.timenet.platform.RunningNodes;
-
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -10,7 +10,6 @@ import io.timecoin.node.certificate.recovery.SignedStatement;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

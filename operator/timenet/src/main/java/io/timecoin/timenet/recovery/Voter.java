@@ -2,7 +2,6 @@ package io.timecoin.timenet.recovery;
 
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.timenet.output.ResourceText;
-
 import java.util.Collection;
 import java.util.stream.Collectors;
 

@@ -3,7 +3,6 @@ package io.timecoin.timenet.recovery;
 import io.timecoin.cli.CommandException;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.status.NodeStatus;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

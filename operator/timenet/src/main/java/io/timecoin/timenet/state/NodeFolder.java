@@ -6,7 +6,6 @@ import io.timecoin.cli.context.ProcessRecord;
 import io.timecoin.cli.context.Processes;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLayout;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-
 import io.timecoin.cli.CommandException;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.console.Console;
@@ -20,7 +19,6 @@ import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.SpecSettings;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

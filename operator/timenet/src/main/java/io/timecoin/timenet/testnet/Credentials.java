@@ -2,7 +2,6 @@ package io.timecoin.timenet.testnet;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.node.chain.Address;
@@ -13,7 +12,6 @@ import io.timecoin.wallet.Mnemonic;
 import io.timecoin.wallet.OwnedKey;
 import io.timecoin.wallet.Wallet;
 import io.timecoin.wallet.WalletException;
-
 import java.util.Map;
 
 /**

@@ -19,7 +19,6 @@ import io.timecoin.timenet.local.process.NodeProcesses;
 import io.timecoin.timenet.local.process.ProcessStep;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -5,18 +5,16 @@ import io.timecoin.node.app.config.NodeConfig;
 import io.timecoin.node.app.runtime.ChainMirror;
 import io.timecoin.node.app.runtime.StartupLog;
 import io.timecoin.node.store.backup.Archive;
-
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.concurrent.Callable;
 
 /** {@code time-node archive}: creates a backup from peers, without any masternode's disk or key. */
 @Command(

@@ -3,12 +3,10 @@ package io.timecoin.node.app.command;
 import io.timecoin.node.app.config.ConfigException;
 import io.timecoin.node.app.config.ConfigReader;
 import io.timecoin.node.app.config.NodeConfig;
-
-import picocli.CommandLine.Option;
-
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import picocli.CommandLine.Option;
 
 /** Defines the {@code --config} and {@code --set} options that the commands share. */
 final class ConfigOptions {

@@ -12,9 +12,6 @@ import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.node.store.Housekeeping;
 import io.timecoin.node.sync.Checkpoint;
-
-import org.slf4j.event.Level;
-
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -28,6 +25,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.event.Level;
 
 /** Reads and validates the configuration. Flags override the environment, which overrides the file. */
 public final class ConfigReader {

@@ -1,7 +1,6 @@
 package io.timecoin.node.app.config;
 
 import io.timecoin.node.address.PeerAddress;
-
 import java.net.InetSocketAddress;
 
 /**

@@ -10,15 +10,13 @@ import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.peers.api.Encryption;
 import io.timecoin.node.peers.api.PeerSettings;
 import io.timecoin.node.sync.Checkpoint;
-
-import org.slf4j.event.Level;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.event.Level;
 
 /**
  * The validated configuration of a node.

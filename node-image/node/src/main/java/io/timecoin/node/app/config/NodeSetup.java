@@ -9,7 +9,6 @@ import io.timecoin.node.peers.api.ConfiguredPeer;
 import io.timecoin.node.rpc.http.BearerToken;
 import io.timecoin.node.store.ChainVerifier;
 import io.timecoin.node.store.StoreIdentity;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -2,9 +2,7 @@ package io.timecoin.node.app.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-
 import io.timecoin.node.settings.Setting;
-
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.timecoin.operator.controller.apply;
 
 import io.timecoin.operator.rollout.status.ConditionReason;
-
 import java.io.Serial;
 
 /** Aborts a reconcile because of an {@link Incident}. */

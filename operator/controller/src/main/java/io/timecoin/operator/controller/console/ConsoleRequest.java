@@ -2,10 +2,8 @@ package io.timecoin.operator.controller.console;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.timecoin.console.network.NetworkChange;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

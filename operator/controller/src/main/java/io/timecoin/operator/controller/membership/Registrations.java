@@ -23,7 +23,6 @@ import io.timecoin.operator.platform.kubernetes.FundingLeases;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.operator.rollout.network.RegistrationState;
-
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;

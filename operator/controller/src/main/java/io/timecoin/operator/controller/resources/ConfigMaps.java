@@ -10,7 +10,6 @@ import io.timecoin.operator.platform.EndorsementList;
 import io.timecoin.operator.platform.PeerList;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-
 import java.util.List;
 import java.util.Map;
 

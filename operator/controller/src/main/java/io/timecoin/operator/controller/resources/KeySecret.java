@@ -9,7 +9,6 @@ import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.platform.kubernetes.SecretEntries;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -6,7 +6,6 @@ import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.node.masternode.MasternodeTier;
 import io.timecoin.node.masternode.Member;
 import io.timecoin.operator.platform.kubernetes.Labels;
-
 import java.util.Optional;
 import java.util.SortedMap;
 

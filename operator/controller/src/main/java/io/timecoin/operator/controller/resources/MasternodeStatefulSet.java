@@ -13,7 +13,6 @@ import io.timecoin.crds.v1alpha1.spec.ReclaimPolicy;
 import io.timecoin.node.crypto.PublicKey;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.operator.platform.kubernetes.Labels;
-
 import java.util.List;
 import java.util.Map;
 

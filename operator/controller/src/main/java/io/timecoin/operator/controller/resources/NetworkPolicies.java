@@ -10,7 +10,6 @@ import io.timecoin.crds.v1alpha1.spec.ServiceSpec;
 import io.timecoin.crds.v1alpha1.spec.ServiceType;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.operator.platform.kubernetes.Names;
-
 import java.util.List;
 import java.util.Map;
 

@@ -15,7 +15,6 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.operator.platform.kubernetes.Names;
-
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;

@@ -13,7 +13,6 @@ import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
 import io.timecoin.operator.rollout.network.Revision;
-
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

@@ -9,7 +9,6 @@ import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.spec.TlsSpec;
 import io.timecoin.node.settings.Setting;
 import io.timecoin.operator.platform.kubernetes.Names;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,6 @@ import io.timecoin.crds.v1alpha1.spec.ServiceType;
 import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.operator.platform.kubernetes.Labels;
 import io.timecoin.operator.platform.kubernetes.Names;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -7,13 +7,11 @@ import io.timecoin.operator.controller.apply.Incident;
 import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Builds and inspects the status of a network whose reconcile is blocked by an {@link Incident}. */
 public final class IncidentStatus {

@@ -13,7 +13,6 @@ import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionResult;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,14 +7,12 @@ import io.timecoin.crds.v1alpha1.status.SeatsStatus;
 import io.timecoin.crds.v1alpha1.status.StandbyStatus;
 import io.timecoin.operator.rollout.network.Quorum;
 import io.timecoin.operator.rollout.status.ConditionResult;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlacementTest {
     /** @param sites each as host/zone, or - for a Pod that is not scheduled */

@@ -15,7 +15,6 @@ import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.operator.rollout.status.MemberStates;
 import io.timecoin.operator.rollout.status.UnhealthyConditions;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -3,7 +3,6 @@ package io.timecoin.operator.platform.kubernetes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.Tier;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -4,12 +4,10 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.ScalingStatus;
 import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates the conditions that all platforms share, in the order of the status. */
 final class ConditionEvaluator {

@@ -1,7 +1,6 @@
 package io.timecoin.operator.rollout.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
-
 import java.util.Optional;
 import java.util.stream.Stream;
 

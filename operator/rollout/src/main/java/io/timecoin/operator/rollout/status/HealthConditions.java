@@ -12,7 +12,6 @@ import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.reconcile.QuorumBudget;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

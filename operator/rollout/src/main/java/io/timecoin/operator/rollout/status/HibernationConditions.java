@@ -7,7 +7,6 @@ import static io.timecoin.operator.rollout.status.ConditionResult.yes;
 import io.timecoin.operator.rollout.reconcile.HibernatedNodes;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -7,7 +7,6 @@ import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.reconcile.WaitReason;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.Objects;
 import java.util.Optional;
 

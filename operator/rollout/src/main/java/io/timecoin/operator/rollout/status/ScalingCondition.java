@@ -13,7 +13,6 @@ import io.timecoin.operator.rollout.reconcile.AdmissionPolicy;
 import io.timecoin.operator.rollout.reconcile.Departures;
 import io.timecoin.operator.rollout.reconcile.ReconcileInput;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -10,7 +10,6 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.NodeLiveness;
 import io.timecoin.operator.rollout.network.ObservedSeats;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

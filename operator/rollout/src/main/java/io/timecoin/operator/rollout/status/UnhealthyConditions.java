@@ -2,7 +2,6 @@ package io.timecoin.operator.rollout.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
-
 import java.util.List;
 
 /** Selects the conditions that need a user's attention. */

@@ -10,7 +10,6 @@ import io.timecoin.operator.rollout.network.Network;
 import io.timecoin.operator.rollout.network.Revision;
 import io.timecoin.operator.rollout.reconcile.ReconcileContext;
 import io.timecoin.operator.rollout.text.MessageText;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

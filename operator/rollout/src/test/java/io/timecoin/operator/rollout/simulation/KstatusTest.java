@@ -10,13 +10,11 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.rollout.Networks;
 import io.timecoin.operator.rollout.status.Kstatus;
 import io.timecoin.operator.rollout.status.UnhealthyConditions;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 
 /** The status that Flux computes: a network is Current only while it runs its spec. */
 class KstatusTest {

@@ -4,7 +4,6 @@ import io.timecoin.cli.CommandException;
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.local.process.NodeProcesses;
-
 import picocli.CommandLine.Command;
 
 /** Implements {@code timenet kill}, which kills a local masternode to simulate a crash. */

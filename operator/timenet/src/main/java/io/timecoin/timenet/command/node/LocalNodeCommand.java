@@ -4,11 +4,9 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.NetworkOption;
 import io.timecoin.timenet.local.LocalNetwork;
 import io.timecoin.timenet.state.Networks;
-
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-
-import java.util.concurrent.Callable;
 
 /** The base of the commands that act on one masternode of a local network. */
 abstract class LocalNodeCommand implements Callable<Integer> {

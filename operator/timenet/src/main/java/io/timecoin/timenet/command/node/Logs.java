@@ -4,12 +4,10 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.platform.Platform;
-
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-
-import java.io.IOException;
 
 /** Implements {@code timenet logs}, which prints a masternode's log. */
 @Command(name = "logs", description = "Shows the log of a masternode.")

@@ -3,13 +3,11 @@ package io.timecoin.timenet.command.node;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.image.ImageStore;
 import io.timecoin.timenet.local.process.NodeProcesses;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** Implements {@code timenet node}, which runs a {@code time-node} data command on a local masternode. */
 @Command(

@@ -2,7 +2,6 @@ package io.timecoin.timenet.command.node;
 
 import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
-
 import picocli.CommandLine.Command;
 
 /** Implements {@code timenet start}, which starts a stopped local masternode. */

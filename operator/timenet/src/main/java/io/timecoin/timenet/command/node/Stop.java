@@ -5,7 +5,6 @@ import io.timecoin.cli.ExitCode;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.local.process.NodeProcesses;
 import io.timecoin.timenet.state.NodeFolder;
-
 import picocli.CommandLine.Command;
 
 /** Implements {@code timenet stop}, which stops a local masternode and keeps it down. */

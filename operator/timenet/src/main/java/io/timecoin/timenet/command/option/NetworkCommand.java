@@ -2,10 +2,8 @@ package io.timecoin.timenet.command.option;
 
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.platform.Platform;
-
-import picocli.CommandLine.Mixin;
-
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
 
 /** The base of the commands that act on the network that {@code --on} and {@code --network} select. */
 public abstract class NetworkCommand implements Callable<Integer> {

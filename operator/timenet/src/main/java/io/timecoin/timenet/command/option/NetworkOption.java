@@ -1,8 +1,7 @@
 package io.timecoin.timenet.command.option;
 
-import picocli.CommandLine.Option;
-
 import java.util.Optional;
+import picocli.CommandLine.Option;
 
 /** The {@code --network} option, which selects a network by name. */
 public final class NetworkOption {

@@ -5,7 +5,6 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.platform.Platform;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -10,7 +10,6 @@ import io.timecoin.timenet.command.option.ManifestArgument;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
 import io.timecoin.timenet.platform.ProposedChange;
-
 import java.util.Optional;
 
 /** Computes and prints the plan for {@code timenet plan} and {@code timenet up --dry-run}. */

@@ -6,7 +6,6 @@ import io.timecoin.crds.v1alpha1.status.ScalingStep;
 import io.timecoin.operator.rollout.ChangePlan;
 import io.timecoin.timenet.output.ResourceText;
 import io.timecoin.timenet.platform.ProposedChange;
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,11 +5,9 @@ import io.timecoin.cli.context.CliContext;
 import io.timecoin.timenet.command.option.NetworkCommand;
 import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.platform.Platform;
-
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-
-import java.io.IOException;
 
 /** Implements {@code timenet promote}, which continues a rollout that is held after its canaries. */
 @Command(

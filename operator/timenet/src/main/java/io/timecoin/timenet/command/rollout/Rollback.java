@@ -11,11 +11,9 @@ import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
-
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-
-import java.io.IOException;
 
 /** Implements {@code timenet rollback}, which returns a network to its previous image. */
 @Command(

@@ -13,7 +13,6 @@ import io.timecoin.timenet.command.watch.WaitCondition;
 import io.timecoin.timenet.command.watch.WaitLimit;
 import io.timecoin.timenet.output.StatusLines;
 import io.timecoin.timenet.platform.NetworkClient;
-
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

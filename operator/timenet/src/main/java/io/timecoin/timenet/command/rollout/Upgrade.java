@@ -10,12 +10,10 @@ import io.timecoin.timenet.command.option.TimeoutOption;
 import io.timecoin.timenet.platform.ManifestLoader;
 import io.timecoin.timenet.platform.NetworkClient;
 import io.timecoin.timenet.platform.Platform;
-
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-
-import java.io.IOException;
 
 /** Implements {@code timenet upgrade}, which rolls out another image in waves. */
 @Command(

@@ -14,7 +14,6 @@ import io.timecoin.operator.rollout.status.ConditionReason;
 import io.timecoin.operator.rollout.status.ConditionStatus;
 import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.output.StatusLines;
-
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;

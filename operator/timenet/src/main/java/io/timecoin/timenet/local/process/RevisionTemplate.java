@@ -4,7 +4,6 @@ import io.timecoin.crds.v1alpha1.spec.MasternodePool;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.operator.rollout.network.Revision;
-
 import java.util.SortedMap;
 import java.util.TreeMap;
 

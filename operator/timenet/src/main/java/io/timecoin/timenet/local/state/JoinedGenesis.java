@@ -6,7 +6,6 @@ import io.timecoin.crds.v1alpha1.spec.JoinSpec;
 import io.timecoin.node.chain.Genesis;
 import io.timecoin.operator.platform.JoinedChain;
 import io.timecoin.timenet.state.NetworkFolder;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

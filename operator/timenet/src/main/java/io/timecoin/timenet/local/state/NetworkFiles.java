@@ -15,7 +15,6 @@ import io.timecoin.timenet.local.process.SupervisorProcess;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.Networks;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

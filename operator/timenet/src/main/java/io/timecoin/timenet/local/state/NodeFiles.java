@@ -10,7 +10,6 @@ import io.timecoin.operator.platform.NodeYaml;
 import io.timecoin.operator.platform.SpecSettings;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -12,7 +12,6 @@ import io.timecoin.operator.platform.PeerList;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

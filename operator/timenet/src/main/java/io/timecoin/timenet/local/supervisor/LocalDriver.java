@@ -31,7 +31,6 @@ import io.timecoin.timenet.local.state.NodeProvisioner;
 import io.timecoin.timenet.state.Assignment;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

@@ -11,7 +11,6 @@ import io.timecoin.operator.platform.RegistrationRequest;
 import io.timecoin.operator.rollout.network.RegistrationBlocker;
 import io.timecoin.timenet.state.NetworkFolder;
 import io.timecoin.timenet.state.NodeFolder;
-
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;

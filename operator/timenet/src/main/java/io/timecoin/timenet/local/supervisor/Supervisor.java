@@ -16,10 +16,6 @@ import io.timecoin.operator.rollout.status.ConditionType;
 import io.timecoin.timenet.local.state.JoinedGenesis;
 import io.timecoin.timenet.local.state.NodeFiles;
 import io.timecoin.timenet.state.NetworkFolder;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,6 +23,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the reconcile loop of one local network.
