@@ -23,7 +23,6 @@ public final class OpenChain {
     /** A payment needs no block: it is final after a lock handover and a few rebroadcasts at most. */
     private static final Duration FINAL_WITHIN = Duration.ofSeconds(30);
 
-    private final Simulation simulation;
     private final VirtualNetwork network;
     private final Timescale timescale;
     private final Spender spender;
@@ -31,7 +30,6 @@ public final class OpenChain {
 
     /** Creates a rule set 1 chain whose nodes have not started. */
     public OpenChain(Simulation simulation, int voters, Timescale timescale) {
-        this.simulation = simulation;
         this.timescale = timescale;
         this.network =
                 simulation.network(

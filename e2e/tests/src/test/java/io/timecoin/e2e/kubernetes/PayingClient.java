@@ -58,8 +58,7 @@ final class PayingClient implements AutoCloseable {
     /** Splits the funds into coins, and returns once the first payment is accepted. */
     void start() throws WalletException, RpcException, InterruptedException {
         PendingSpend split = funds.prepare(Collections.nCopies(COINS, address), ONE_TIME);
-        funds.send(split);
-        awaitInBlocks(List.of(split.txid()));
+        awaitInBlocks(List.of(keptAlive.call(Calls.send(split.transaction()))));
         for (int output = 0; output < COINS; output++) {
             coins.add(new Coin(new OutPoint(split.txid(), output), ONE_TIME, address));
         }

@@ -81,9 +81,8 @@ final class ByzantineMember {
         Optional<Block> block = blockToVote(context, round, target);
         boolean hurries = invariants.decidedAt(context.height()).isPresent() && !leads;
         if (block.isEmpty() && !hurries && random.nextInt(8) > 0) {
-            return List
-                    .of(); // only a voter's first vote counts, so a nil vote would block a better
-                           // one
+            // Only a voter's first vote counts, so a nil vote would block a better one.
+            return List.of();
         }
         return switch (random.nextInt(4)) {
             case 0 -> List.of(said(context, round, VoteStep.PREVOTE, block, signer));
