@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A blocking JSON-RPC client for one node, over HTTP. Thread-safe. */
 public final class RpcClient implements AutoCloseable {
@@ -77,7 +78,7 @@ public final class RpcClient implements AutoCloseable {
      * @param parameters positional strings, numbers, booleans, lists of them or JSON trees; null counts as omitted
      * @throws RpcException if the node returns an error or does not respond
      */
-    public JsonNode call(String method, Object... parameters)
+    public JsonNode call(String method, @Nullable Object... parameters)
             throws RpcException, InterruptedException {
         return callWith(method, Arrays.asList(parameters));
     }

@@ -74,7 +74,7 @@ public final class RpcSocket implements AutoCloseable {
     }
 
     /** Calls a method by name and waits up to 15 seconds for its JSON result. A null parameter counts as omitted. */
-    public JsonNode call(String method, Object... parameters)
+    public JsonNode call(String method, @Nullable Object... parameters)
             throws RpcException, InterruptedException {
         try {
             return send(method, parameters).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -93,7 +93,7 @@ public final class RpcSocket implements AutoCloseable {
     }
 
     /** Like {@link #send(Call)}, for a method given by name. */
-    public CompletableFuture<JsonNode> send(String method, Object... parameters) {
+    public CompletableFuture<JsonNode> send(String method, @Nullable Object... parameters) {
         long id = ids.incrementAndGet();
         CompletableFuture<JsonNode> answer = listener.expect(id);
         write(RpcJson.request(id, method, Arrays.asList(parameters)));
