@@ -212,7 +212,7 @@ public record Applier(KubernetesClient client, TimeNetwork network, VersionCache
         return read(object.getMetadata().getName(), () -> client.resource(object).get());
     }
 
-    /** Reads an object of the network's namespace from the API server, whoever created it. */
+    /** Reads an object of the network's namespace from the API server, even if the operator does not own it. */
     public <T extends HasMetadata> Optional<T> read(Class<T> kind, String name) {
         String namespace = network.getMetadata().getNamespace();
         return read(name, () -> client.resources(kind).inNamespace(namespace).withName(name).get());
