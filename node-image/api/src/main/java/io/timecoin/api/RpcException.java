@@ -69,18 +69,23 @@ public final class RpcException extends Exception {
     }
 
     private static String whyUnreachable(NodeAccess node, Exception cause) {
-        Optional<Throwable> tls =
-                Stream.<Throwable>iterate(cause, Objects::nonNull, Throwable::getCause)
-                        .filter(SSLException.class::isInstance)
-                        .findFirst();
+        Optional<Throwable> tls = causes(cause).filter(SSLException.class::isInstance).findFirst();
         if (tls.isPresent()) {
             return "no TLS connection with the node at %s: %s; does it serve TLS, is its CA trusted, and does its certificate name this host?"
                     .formatted(node, tls.get().getMessage());
         }
         return "no response from the node at "
                 + node
-                + (cause.getMessage() == null ? "" : ": " + cause.getMessage())
+                + causes(cause)
+                        .flatMap(each -> Stream.ofNullable(each.getMessage()))
+                        .findFirst()
+                        .map(message -> ": " + message)
+                        .orElse("")
                 + "; is it running, and is this its RPC port?";
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
 
     /** Converts an HTTP error response from the node or from a proxy in front of it. */

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Charges a WebSocket's bytes to the memory budget before the decoder buffers them. While the budget is full, reads
- * pause, which throttles a burst. After a timeout the socket is closed with status 1013 (try again later), because
- * sockets that each hold a partial message could otherwise deadlock.
+ * pause, which throttles a burst. A small message waits until it fits. A large one closes its socket after a timeout
+ * with status 1013 (try again later), because sockets that each hold a part of one could otherwise deadlock.
  */
 final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
     /** Header size of a client's control frame: opcode, length and mask (RFC 6455 §5.2). */
@@ -35,7 +35,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
     /** Notifies later handlers that {@link #isWaiting} has changed. */
     record WaitChanged() {}
 
-    /** @param timeout how long a socket may wait for memory */
+    /** @param timeout how long a large message may wait for memory */
     IncomingMessages(MemoryBudget budget, Duration timeout) {
         this.budget = budget;
         this.timeout = timeout;
@@ -59,13 +59,15 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
 
     /** Forwards the buffers that fit the budget, and returns whether all did. */
     private boolean forward(ChannelHandlerContext context) {
-        while (isWaiting()
-                && unfinished.tryGrow(
-                        (long) MemoryBudget.REQUEST_COPIES * waiting.element().readableBytes())) {
+        while (isWaiting() && unfinished.tryGrow(nextCharge())) {
             waited = Duration.ZERO;
             context.fireChannelRead(waiting.remove());
         }
         return !isWaiting();
+    }
+
+    private long nextCharge() {
+        return (long) MemoryBudget.REQUEST_COPIES * waiting.element().readableBytes();
     }
 
     private void retryLater(ChannelHandlerContext context) {
@@ -84,7 +86,7 @@ final class IncomingMessages extends SimpleChannelInboundHandler<ByteBuf> {
         }
         if (forward(context)) {
             context.fireUserEventTriggered(new WaitChanged());
-        } else if (waited.compareTo(timeout) < 0) {
+        } else if (waited.compareTo(timeout) < 0 || unfinished.staysSmall(nextCharge())) {
             retryLater(context);
         } else {
             unfinished.close();

@@ -42,13 +42,19 @@ public final class MemoryBudget {
         /** Reserves more bytes; returns false, reserving nothing, if they do not fit. */
         public boolean tryGrow(long bytes) {
             synchronized (MemoryBudget.this) {
-                boolean small = held + bytes <= capacity / SMALL_LEASE_DIVISOR;
-                long limit = small ? capacity : capacity - capacity / RESERVE_DIVISOR;
+                long limit = staysSmall(bytes) ? capacity : capacity - capacity / RESERVE_DIVISOR;
                 if (closed || used + bytes > limit) {
                     return false;
                 }
                 resize(held + bytes);
                 return true;
+            }
+        }
+
+        /** Returns whether this lease, with these bytes added, may still use the reserve for small leases. */
+        boolean staysSmall(long bytes) {
+            synchronized (MemoryBudget.this) {
+                return held + bytes <= capacity / SMALL_LEASE_DIVISOR;
             }
         }
 

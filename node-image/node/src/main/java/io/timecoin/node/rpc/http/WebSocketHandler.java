@@ -112,7 +112,6 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         bytesInWork -= messageLength;
         answer.ifPresentOrElse(payload -> queue(payload, memory), memory::close);
         wake();
-        updateAutoRead();
     }
 
     /** Flushed by the next push, so that the responses and notifications of a tick share one socket write. */
@@ -139,29 +138,43 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
             more = next.isPresent();
         }
         channel.flush();
+        updateAutoRead();
     }
 
-    /** Becoming writable proves that the client is alive; its pongs are not read while the channel is unwritable. */
+    /**
+     * Becoming writable proves that the client is alive; its pongs are not read while the channel is unwritable.
+     *
+     * <p>Netty calls this from within a write, possibly between a frame's header and its payload. A frame written from
+     * here would corrupt the stream, so the push runs as a task of its own.
+     */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (channel.isWritable()) {
             unanswered = 0;
         }
-        updateAutoRead();
-        push();
+        wake();
     }
 
     private void updateAutoRead() {
-        boolean room = inWork < MAX_IN_FLIGHT && bytesInWork < server.limits().bodyBytes() / 2;
-        channel.config().setAutoRead(room && channel.isWritable() && !incoming.isWaiting());
+        channel.config().setAutoRead(channel.isWritable() && !isBusy());
     }
 
-    /** Pings an idle client, and disconnects it if it does not respond. */
+    /** Whether reads are paused because of the node, and not because the client is slow to read. */
+    private boolean isBusy() {
+        return inWork >= MAX_IN_FLIGHT
+                || bytesInWork >= server.limits().bodyBytes() / 2
+                || incoming.isWaiting();
+    }
+
+    /** Pings an idle client, and disconnects it if it does not respond. A busy node would not see the response. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IncomingMessages.WaitChanged) {
             updateAutoRead();
         } else if (event instanceof IdleStateEvent) {
+            if (isBusy() && channel.isWritable()) {
+                unanswered = 0;
+            }
             if (unanswered >= MAX_UNANSWERED) {
                 close(WebSocketCloseStatus.POLICY_VIOLATION);
             } else {

@@ -2,6 +2,7 @@ package io.timecoin.node.rpc.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
@@ -22,13 +23,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The idle timeout for a client that only listens, under a virtual clock. */
+/** The timeouts of a WebSocket, under a virtual clock. */
 class WebSocketHandlerTest {
     private static final int BLOCK_SECONDS = 2;
     private static final int BLOCKS_OF_AN_HOUR = 1_800;
 
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
     private final EmbeddedChannel channel = new ConnectedChannel();
+    private MemoryBudget budget;
 
     @BeforeEach
     void open() {
@@ -46,16 +48,19 @@ class WebSocketHandlerTest {
                         false,
                         Bytes.EMPTY,
                         server.memory().lease());
+        budget = server.memory();
+        IncomingMessages incoming =
+                new IncomingMessages(budget, HttpLimits.DEFAULT.answerTimeout());
         channel.freezeTime();
         channel.pipeline()
+                .addLast(incoming)
                 .addLast(WebSocketHandler.idleHandler())
                 .addLast(
                         new WebSocketHandler(
                                 channel,
                                 handshake,
                                 (_, _, _) -> new Listening(),
-                                new IncomingMessages(
-                                        server.memory(), HttpLimits.DEFAULT.answerTimeout()),
+                                incoming,
                                 server));
     }
 
@@ -84,6 +89,24 @@ class WebSocketHandlerTest {
         }
 
         assertThat(last).isInstanceOf(CloseWebSocketFrame.class);
+    }
+
+    @Test
+    void smallMessageWaitsForMemoryHoweverLongOthersHoldIt() {
+        MemoryBudget.Lease others = budget.lease();
+        others.resize(HttpLimits.DEFAULT.memoryBytes());
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[1_000]));
+
+        for (int block = 0; block < BLOCKS_OF_AN_HOUR && channel.isOpen(); block++) {
+            tellOfBlock();
+        }
+        assertThat(channel.isOpen()).isTrue();
+        assertThat(channel.inboundMessages()).isEmpty();
+
+        others.close();
+        tellOfBlock();
+        assertThat(channel.inboundMessages()).hasSize(1);
+        assertThat(channel.config().isAutoRead()).isTrue();
     }
 
     /** Advances the clock by one block, sends its notification, and returns the first outbound frame. */
