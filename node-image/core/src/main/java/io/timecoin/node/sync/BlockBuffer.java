@@ -7,10 +7,10 @@ import io.timecoin.node.crypto.Signature;
 import io.timecoin.node.peers.api.ConnectionId;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 
-/** Buffers downloaded blocks, up to {@link #MAX_BYTES}, until they can be appended. */
+/** Buffers downloaded blocks, up to {@link #MAX_BYTES}, until they can be verified. */
 final class BlockBuffer {
     /** Serialized size of two full blocks, which take about 25 MB of heap. */
     static final long MAX_BYTES = 8L << 20;
@@ -31,6 +31,7 @@ final class BlockBuffer {
                 bytes += fetched.bytes();
             }
         }
+        lastAnswerBytes = Math.min(lastAnswerBytes, MAX_BYTES);
         while (bytes > MAX_BYTES && blocks.size() > 1) {
             bytes -= blocks.pollLastEntry().getValue().bytes();
         }
@@ -45,13 +46,17 @@ final class BlockBuffer {
         return blocks.containsKey(height);
     }
 
-    /** Removes the blocks up to this height and returns the one at this height. */
-    Optional<Fetched> take(long height) {
-        Optional<Fetched> taken = Optional.ofNullable(blocks.get(height));
+    /** Removes and returns the block at this height, which must be there. */
+    Fetched take(long height) {
+        Fetched taken = Objects.requireNonNull(blocks.remove(height));
+        bytes -= taken.bytes();
+        return taken;
+    }
+
+    void dropUpTo(long height) {
         while (!blocks.isEmpty() && blocks.firstKey() <= height) {
             bytes -= blocks.pollFirstEntry().getValue().bytes();
         }
-        return taken;
     }
 
     void clear() {

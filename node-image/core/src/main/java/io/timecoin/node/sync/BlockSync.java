@@ -3,12 +3,8 @@ package io.timecoin.node.sync;
 import io.timecoin.node.certificate.commit.CertifiedBlock;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.sync.BlockBuffer.Fetched;
 import io.timecoin.node.sync.SyncEffect.Arm;
-import io.timecoin.node.sync.SyncEffect.Disconnect;
-import io.timecoin.node.sync.SyncEffect.RequestBlocks;
 import io.timecoin.node.sync.SyncEffect.RequestStatus;
-import io.timecoin.node.sync.SyncTimer.BackfillExpired;
 import io.timecoin.node.sync.SyncTimer.BlocksArrived;
 import io.timecoin.node.sync.SyncTimer.InitialQueryExpired;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
@@ -22,13 +18,11 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Determines which blocks the node is missing and downloads them (consensus.md, Blocks: sync comes first).
+ * Determines which blocks the node is missing (consensus.md, Blocks: sync comes first).
  *
  * <p>At startup it queries every peer's height until a quorum of voters (including itself) has responded, for at most
- * {@link SyncSettings#askAtMost}. Only a height proved by a certificate counts. Missing blocks are requested in ranges,
- * from several peers in parallel with one request each, then verified and appended in order. A peer that times out or
- * sends an invalid block loses its proven height, and its range is reassigned. An invalid block is certainly the peer's
- * fault, so the peer is also disconnected.
+ * {@link SyncSettings#askAtMost}. Only a height proved by a certificate counts. {@link BlockFetcher} downloads the
+ * missing blocks, which are verified and appended in order.
  *
  * <p>After a timeout the node is still behind, and the peer counts towards the quorum only once it has responded again:
  * a voter that lost its disk would otherwise mistake a stalled sync for the end of the chain.
@@ -36,16 +30,13 @@ import java.util.function.UnaryOperator;
  * <p>A voter that has heard from a quorum takes its target height from voters only. Otherwise anybody could stop it
  * from voting by replaying a certificate from a branch that a rewind has dropped.
  *
- * <p>If a slow peer stalls the download, the same blocks are requested from another. Slow or faulty peers get the
- * lowest priority, even after they reconnect.
- *
  * <p>The voter set changes, so this node may know none of the signers of a peer's head. While no peer has proved a
  * greater height, it downloads one range at a time on such an unverified claim. Those blocks carry their own
  * certificates and introduce the later voters. A claim is never a target, so a false one cannot stop a node from
  * voting.
  *
  * <p>A trusted checkpoint is a target even before any peer has proved a height. Once the node is at the head, {@link
- * Backfill} downloads the missing older blocks.
+ * Backfill} adds the missing older blocks.
  *
  * <p>Every state change ends in {@link #advance}, which takes whatever steps are possible next.
  */
@@ -56,11 +47,10 @@ public final class BlockSync {
     private final Function<CertifiedBlock, Optional<String>> appender;
     private final Backfill backfill;
     private final SyncPeers peers = new SyncPeers();
-    private final BlockBuffer fetched = new BlockBuffer();
+    private final BlockFetcher fetcher;
     private long head;
     private long proven;
     private long committed;
-    private long answers;
     private boolean asking = true;
 
     /**
@@ -84,6 +74,7 @@ public final class BlockSync {
         this.ownMember = ownMember;
         this.appender = appender;
         this.backfill = backfill;
+        this.fetcher = new BlockFetcher(settings, peers);
     }
 
     /** Starts the time-limited initial query of the peers' heights. */
@@ -97,7 +88,6 @@ public final class BlockSync {
     /** Adds a peer that serves certified blocks, after its handshake. */
     public List<SyncEffect> peerReady(ConnectionId peer, NodeId node, boolean member) {
         peers.add(peer, node, member);
-        backfill.peerReady(peer);
         return List.of(new RequestStatus(peer));
     }
 
@@ -117,7 +107,6 @@ public final class BlockSync {
     public List<SyncEffect> peerGone(ConnectionId peer) {
         List<SyncEffect> effects = new ArrayList<>();
         if (peers.remove(peer)) {
-            backfill.peerGone(peer);
             advance(effects);
         }
         return effects;
@@ -149,42 +138,14 @@ public final class BlockSync {
     /** Handles certified blocks from a peer, ignoring any that were not requested from it. */
     public List<SyncEffect> received(ConnectionId peer, List<CertifiedBlock> blocks) {
         List<SyncEffect> effects = new ArrayList<>();
-        if (backfill.isAnswer(peer, blocks)) {
-            backfill.received(blocks, effects);
+        if (fetcher.received(peer, blocks, effects)) {
+            // Verified in a separate step, so that the next blocks download meanwhile.
+            fetcher.requestNew(head, target(), effects);
+            effects.add(new Arm(new BlocksArrived(), Duration.ZERO));
+        } else if (!effects.isEmpty()) {
             advance(effects);
-            return effects;
-        }
-        if (!hasRequestInFlight(peer)) {
-            return effects;
-        }
-        BlockRange range = peers.requestOf(peer).orElseThrow();
-        List<CertifiedBlock> wanted =
-                blocks.stream().filter(block -> range.contains(block.height())).toList();
-        // A peer that has timed out may still answer that request.
-        if (wanted.isEmpty() && !blocks.isEmpty() && peers.faultsOf(peer) > 0) {
-            return effects;
-        }
-        // Blocks above a gap are buffered unverified, so an unproven peer must not create a gap.
-        boolean isUnproven = range.start() > peers.provenHeight(peer);
-        if (wanted.isEmpty() || (isUnproven && wanted.getFirst().height() != range.start())) {
-            disconnect(
-                    peer,
-                    "sent none of the blocks " + range.start() + " to " + range.end(),
-                    effects);
-            advance(effects);
-        } else {
-            buffer(peer, wanted, effects);
         }
         return effects;
-    }
-
-    /** Buffers the blocks and appends them in a separate step, so the next ones download during verification. */
-    private void buffer(ConnectionId from, List<CertifiedBlock> blocks, List<SyncEffect> effects) {
-        answers++;
-        peers.update(from, SyncPeer::idle);
-        fetched.add(from, blocks);
-        requestMissing(effects);
-        effects.add(new Arm(new BlocksArrived(), Duration.ZERO));
     }
 
     /** Handles a block that consensus committed. */
@@ -193,8 +154,20 @@ public final class BlockSync {
         if (height > head) {
             head = height;
             advance(effects);
+            pollForOldBlocks(effects);
         }
         return effects;
+    }
+
+    /** While all peers have pruned the next old block, asks one of them per height: it may have backfilled since. */
+    private void pollForOldBlocks(List<SyncEffect> effects) {
+        if (backfillRemaining() > 0
+                && peers.chains().noneMatch(chain -> chain.has(backfill.next()))) {
+            List<ConnectionId> all = peers.ids(_ -> true);
+            if (!all.isEmpty()) {
+                effects.add(new RequestStatus(all.get(Math.floorMod(head, all.size()))));
+            }
+        }
     }
 
     /** Handles a timer that this class scheduled. */
@@ -203,13 +176,7 @@ public final class BlockSync {
         switch (timer) {
             case InitialQueryExpired() -> asking = false;
             case BlocksArrived() -> {}
-            case BackfillExpired(ConnectionId peer, long end) -> backfill.expired(peer, end);
-            case RequestExpired(ConnectionId peer, long start) -> {
-                if (peers.requestOf(peer).filter(range -> range.start() == start).isPresent()) {
-                    peers.update(peer, SyncPeer::timedOut);
-                    effects.add(new RequestStatus(peer));
-                }
-            }
+            case RequestExpired expiry -> fetcher.expired(expiry, effects);
         }
         advance(effects);
         return effects;
@@ -222,7 +189,7 @@ public final class BlockSync {
 
     /** Whether a request for blocks above the head is in flight to this peer. */
     public boolean hasRequestInFlight(ConnectionId peer) {
-        return peers.requestOf(peer).isPresent();
+        return peers.requestOf(peer).filter(range -> range.end() > backfill.next()).isPresent();
     }
 
     /** Whether the initial query of the peers' heights is still running. */
@@ -259,7 +226,7 @@ public final class BlockSync {
 
     /** Returns the number of old blocks still to download. */
     public long backfillRemaining() {
-        return backfill.remaining(head);
+        return backfill.missing(head).map(range -> range.end() - range.start() + 1).orElse(0L);
     }
 
     /** Whether this node's head is below a proven peer height or the trusted checkpoint. */
@@ -279,124 +246,31 @@ public final class BlockSync {
     }
 
     private void advance(List<SyncEffect> effects) {
-        appendInOrder(effects);
+        fetcher.deliver(backfill::next, block -> backfill.prepend(block, effects), effects);
+        fetcher.deliver(() -> head + 1, this::append, effects);
+        fetcher.dropUpTo(head);
         List<PeerChain> targets =
                 (ownMember && hasQuorumResponded() ? peers.chainsOfMembers() : peers.chains())
                         .toList();
         proven = targets.stream().mapToLong(PeerChain::proven).max().orElse(0);
         committed = targets.stream().mapToLong(PeerChain::committed).max().orElse(0);
-        requestMissing(effects);
-        followClaim(effects);
+        fetcher.requestNew(head, target(), effects);
+        if (proven <= head) {
+            fetcher.followClaim(head, effects);
+        }
         if (asking && !isBehind() && hasQuorumResponded()) {
             asking = false;
         }
         if (!asking && !isBehind()) {
-            backfill.advance(head, effects);
+            backfill.missing(head).ifPresent(range -> fetcher.requestOld(range, effects));
         }
     }
 
-    private void appendInOrder(List<SyncEffect> effects) {
-        for (Optional<Fetched> next = fetched.take(head + 1);
-                next.isPresent();
-                next = fetched.take(head + 1)) {
-            Optional<String> refusal = appender.apply(next.get().block());
-            if (refusal.isPresent()) {
-                fetched.clear();
-                disconnect(next.get().from(), refusal.get(), effects);
-                return;
-            }
+    private Optional<String> append(CertifiedBlock block) {
+        Optional<String> refusal = appender.apply(block);
+        if (refusal.isEmpty()) {
             head++;
         }
-    }
-
-    private void requestMissing(List<SyncEffect> effects) {
-        long last =
-                Math.min(
-                        target(),
-                        head
-                                + (long) SyncSettings.REQUESTS_AHEAD
-                                        * SyncSettings.BLOCKS_PER_REQUEST);
-        long next = nextMissing(head + 1);
-        while (next <= last && (next == head + 1 || fetched.hasRoomFor(peers.openRequests() + 1))) {
-            BlockRange range = new BlockRange(next, Math.min(last, endOfGap(next)));
-            Optional<ConnectionId> peer = idlePeerWith(range);
-            if (peer.isEmpty()) {
-                return;
-            }
-            request(peer.get(), range, effects);
-            next = nextMissing(range.end() + 1);
-        }
-        bypassStallingPeer(effects);
-    }
-
-    /** Downloads on an unverified claim, and queries the height again, which may be provable by now. */
-    private void followClaim(List<SyncEffect> effects) {
-        long next = head + 1;
-        if (proven >= next || !peers.ids(peer -> peer.isInFlight(next)).isEmpty()) {
-            return;
-        }
-        Optional<ConnectionId> claimant = peers.idle(peer -> peer.chain().claims(next));
-        if (claimant.isPresent()) {
-            request(
-                    claimant.get(),
-                    new BlockRange(next, head + SyncSettings.BLOCKS_PER_REQUEST),
-                    effects);
-            effects.add(new RequestStatus(claimant.get()));
-        }
-    }
-
-    /** Demotes a peer that stalls the download, and requests its range from another peer as well. */
-    private void bypassStallingPeer(List<SyncEffect> effects) {
-        List<ConnectionId> asked = peers.ids(peer -> peer.isInFlight(head + 1));
-        if (asked.size() != 1) {
-            return;
-        }
-        SyncPeer slow = peers.find(asked.getFirst()).orElseThrow();
-        BlockRange range = slow.request().orElseThrow();
-        Optional<ConnectionId> faster = idlePeerWith(range);
-        if (answers - slow.askedAfter() >= SyncSettings.STALLING_THRESHOLD && faster.isPresent()) {
-            peers.update(asked.getFirst(), SyncPeer::demoted);
-            request(faster.get(), range, effects);
-        }
-    }
-
-    private void request(ConnectionId peer, BlockRange range, List<SyncEffect> effects) {
-        peers.update(peer, known -> known.withRequest(range, answers));
-        effects.add(new RequestBlocks(peer, range.start(), range.end()));
-        effects.add(
-                new Arm(
-                        new RequestExpired(peer, range.start()),
-                        settings.requestTimeout(peers.faultsOf(peer))));
-    }
-
-    private long nextMissing(long height) {
-        long next = height;
-        while (isBufferedOrInFlight(next)) {
-            next++;
-        }
-        return next;
-    }
-
-    private long endOfGap(long start) {
-        long end = start;
-        while (end - start + 1 < SyncSettings.BLOCKS_PER_REQUEST
-                && !isBufferedOrInFlight(end + 1)) {
-            end++;
-        }
-        return end;
-    }
-
-    private boolean isBufferedOrInFlight(long height) {
-        return fetched.contains(height) || peers.isRequested(height);
-    }
-
-    /** Picks an idle peer that has the first block of the range; peers respond with as many as they have. */
-    private Optional<ConnectionId> idlePeerWith(BlockRange range) {
-        return peers.idle(peer -> peer.chain().has(range.start()));
-    }
-
-    private void disconnect(ConnectionId peer, String reason, List<SyncEffect> effects) {
-        peers.update(peer, SyncPeer::atFault);
-        effects.add(new Disconnect(peer, reason));
+        return refusal;
     }
 }

@@ -10,9 +10,6 @@ public sealed interface SyncTimer {
     /** Downloaded blocks are ready to append; fires immediately. */
     record BlocksArrived() implements SyncTimer {}
 
-    /** A backfill request has timed out. */
-    record BackfillExpired(ConnectionId peer, long endHeight) implements SyncTimer {}
-
     /** A block request has timed out. */
     record RequestExpired(ConnectionId peer, long startHeight) implements SyncTimer {}
 }

@@ -42,28 +42,36 @@ class BackfillTest {
         return chain;
     }
 
-    private Backfill backfill(SyncSettings settings) {
+    /** Starts at the head, with two peers that have the blocks from these heights. */
+    private BlockSync backfill(SyncSettings settings, long firstFrom, long secondFrom) {
         Hash below = chain.get(LOWEST - 1).block().hash();
         Backfill backfill = new Backfill(settings, LOWEST, below, _ -> fault);
-        backfill.peerReady(FIRST);
-        backfill.peerReady(SECOND);
-        backfill.advance(HEAD, effects);
-        return backfill;
+        BlockSync sync = new BlockSync(settings, HEAD, 2, false, _ -> Optional.empty(), backfill);
+        sync.peerReady(FIRST, SyncFixture.NODE_ONE, true);
+        sync.peerReady(SECOND, SyncFixture.NODE_TWO, true);
+        sync.prunedBelow(FIRST, firstFrom);
+        sync.prunedBelow(SECOND, secondFrom);
+        effects.addAll(sync.proved(FIRST, HEAD));
+        effects.addAll(sync.proved(SECOND, HEAD));
+        return sync;
     }
 
-    private Backfill backfill() {
-        return backfill(SyncSettings.DEFAULT);
+    private BlockSync backfill() {
+        return backfill(SyncSettings.DEFAULT, 1, 1);
     }
 
     private List<CertifiedBlock> blocks(int start, int end) {
         return chain.subList(start, end + 1);
     }
 
-    private void answer(Backfill backfill, int start, int end) {
+    private void answer(BlockSync sync, int start, int end) {
+        receive(sync, FIRST, blocks(start, end));
+    }
+
+    private void receive(BlockSync sync, ConnectionId from, List<CertifiedBlock> blocks) {
         effects.clear();
-        assertThat(backfill.isAnswer(FIRST, blocks(start, end))).isTrue();
-        backfill.received(blocks(start, end), effects);
-        backfill.advance(HEAD, effects);
+        effects.addAll(sync.received(from, blocks));
+        effects.addAll(sync.timerFired(new SyncTimer.BlocksArrived()));
     }
 
     private List<Integer> kept() {
@@ -77,48 +85,49 @@ class BackfillTest {
 
     @Test
     void asksOnePeerAtATimeFromTheTopDown() {
-        Backfill backfill = backfill();
+        BlockSync sync = backfill();
 
         assertThat(effects.getFirst()).isEqualTo(new RequestBlocks(FIRST, 199, 299));
-        answer(backfill, 199, 299);
+        answer(sync, 199, 299);
 
         assertThat(kept()).hasSize(101).startsWith(299, 298).endsWith(199);
         assertThat(effects).contains(new RequestBlocks(FIRST, 98, 198));
-        assertThat(backfill.remaining(HEAD)).isEqualTo(198);
+        assertThat(sync.backfillRemaining()).isEqualTo(198);
     }
 
     @Test
     void endsAtTheFirstBlock() {
-        Backfill backfill = backfill();
-        answer(backfill, 199, 299);
-        answer(backfill, 98, 198);
+        BlockSync sync = backfill();
+        answer(sync, 199, 299);
+        answer(sync, 98, 198);
         assertThat(effects).contains(new RequestBlocks(FIRST, 1, 97));
-        answer(backfill, 1, 97);
+        answer(sync, 1, 97);
 
         assertThat(kept()).endsWith(2, 1);
-        assertThat(backfill.remaining(HEAD)).isZero();
+        assertThat(sync.backfillRemaining()).isZero();
         assertThat(effects).doesNotHaveAnyElementsOfTypes(RequestBlocks.class);
     }
 
     @Test
     void fetchesNoMoreThanAreKept() {
-        Backfill backfill = backfill(SyncSettings.DEFAULT.withKeptBlocks(250));
+        BlockSync sync = backfill(SyncSettings.DEFAULT.withKeptBlocks(250), 1, 1);
 
         assertThat(effects.getFirst()).isEqualTo(new RequestBlocks(FIRST, 251, 299));
-        answer(backfill, 251, 299);
+        answer(sync, 251, 299);
 
-        assertThat(backfill.remaining(HEAD)).isZero();
-        assertThat(backfill.remaining(2 * HEAD)).as("it does not begin again").isZero();
+        assertThat(sync.backfillRemaining()).isZero();
+        sync.committed(2 * HEAD);
+        assertThat(sync.backfillRemaining()).as("it does not begin again").isZero();
     }
 
     @Test
     void asksForFewerWhereAnAnswerDoesNotHoldAll() {
-        Backfill backfill = backfill();
+        BlockSync sync = backfill();
 
-        answer(backfill, 199, 208);
+        answer(sync, 199, 208);
         assertThat(kept()).isEmpty();
         assertThat(effects).contains(new RequestBlocks(FIRST, 290, 299));
-        answer(backfill, 290, 299);
+        answer(sync, 290, 299);
 
         assertThat(kept()).hasSize(10);
         assertThat(effects).as("and for more again").contains(new RequestBlocks(FIRST, 270, 289));
@@ -126,15 +135,13 @@ class BackfillTest {
 
     @Test
     void blamesWhoeverSendsAnotherBlockAndAsksTheNext() {
-        Backfill backfill = backfill();
+        BlockSync sync = backfill();
         BlockHeader header = new BlockHeader(1, 299, Hash.ZERO, Hash.ZERO, 7, 0);
         CertifiedBlock other =
                 new CertifiedBlock(
                         new Block(header, List.of(), List.of()), chain.get(299).certificate());
-        effects.clear();
 
-        backfill.received(List.of(other), effects);
-        backfill.advance(HEAD, effects);
+        receive(sync, FIRST, List.of(other));
 
         assertThat(kept()).isEmpty();
         assertThat(effects)
@@ -149,10 +156,10 @@ class BackfillTest {
 
     @Test
     void blamesWhoeverSendsABlockWithAFault() {
-        Backfill backfill = backfill();
+        BlockSync sync = backfill();
         fault = Optional.of("its certificate does not hold");
 
-        answer(backfill, 199, 299);
+        answer(sync, 199, 299);
 
         assertThat(kept()).isEmpty();
         assertThat(effects).contains(new Disconnect(FIRST, "its certificate does not hold"));
@@ -160,31 +167,64 @@ class BackfillTest {
 
     @Test
     void asksAnotherWhereOneDoesNotAnswer() {
-        Backfill backfill = backfill();
+        BlockSync sync = backfill();
         effects.clear();
 
-        backfill.expired(FIRST, 299);
-        backfill.advance(HEAD, effects);
+        effects.addAll(sync.timerFired(new SyncTimer.RequestExpired(FIRST, 199)));
 
         assertThat(effects).contains(new RequestBlocks(SECOND, 199, 299));
     }
 
     @Test
     void asksAnotherWhereOneIsGone() {
-        Backfill backfill = backfill();
+        BlockSync sync = backfill();
         effects.clear();
 
-        backfill.peerGone(FIRST);
-        backfill.advance(HEAD, effects);
+        effects.addAll(sync.peerGone(FIRST));
 
         assertThat(effects).contains(new RequestBlocks(SECOND, 199, 299));
     }
 
     @Test
     void takesNoAnswerOfOthersOrToOtherQuestions() {
-        Backfill backfill = backfill();
+        BlockSync sync = backfill();
 
-        assertThat(backfill.isAnswer(SECOND, blocks(199, 299))).isFalse();
-        assertThat(backfill.isAnswer(FIRST, blocks(1, 100))).isFalse();
+        receive(sync, SECOND, blocks(199, 299));
+        assertThat(effects).isEmpty();
+
+        answer(sync, 1, 100);
+        assertThat(kept()).isEmpty();
+    }
+
+    @Test
+    void asksOnlyForBlocksThatThePeerHasNotPruned() {
+        backfill(SyncSettings.DEFAULT, 300, 250);
+
+        assertThat(effects.getFirst()).isEqualTo(new RequestBlocks(SECOND, 250, 299));
+    }
+
+    @Test
+    void pollsThePeersInTurnUntilOneHasTheBlocks() {
+        BlockSync sync = backfill(SyncSettings.DEFAULT, 300, 300);
+        assertThat(effects).isEmpty();
+
+        assertThat(sync.committed(HEAD + 1)).containsExactly(new SyncEffect.RequestStatus(SECOND));
+        assertThat(sync.committed(HEAD + 2)).containsExactly(new SyncEffect.RequestStatus(FIRST));
+        sync.prunedBelow(FIRST, 1);
+
+        assertThat(sync.proved(FIRST, HEAD + 2)).contains(new RequestBlocks(FIRST, 199, 299));
+    }
+
+    @Test
+    void newBlocksGoBeforeOldOnes() {
+        BlockSync sync = backfill();
+        sync.proved(FIRST, HEAD + 5);
+
+        answer(sync, 199, 299);
+
+        assertThat(kept()).hasSize(101);
+        assertThat(effects)
+                .filteredOn(RequestBlocks.class::isInstance)
+                .containsExactly(new RequestBlocks(FIRST, HEAD + 1, HEAD + 5));
     }
 }

@@ -2,55 +2,20 @@ package io.timecoin.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.timecoin.node.certificate.commit.CertifiedBlock;
-import io.timecoin.node.certificate.commit.CommitCertificate;
-import io.timecoin.node.chain.Block;
-import io.timecoin.node.chain.BlockHeader;
-import io.timecoin.node.chain.Transaction;
-import io.timecoin.node.chain.TxOutput;
-import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.peers.api.ConnectionId;
-import io.timecoin.node.sync.SyncEffect.Arm;
-import io.timecoin.node.sync.SyncEffect.Disconnect;
 import io.timecoin.node.sync.SyncEffect.RequestBlocks;
 import io.timecoin.node.sync.SyncEffect.RequestStatus;
 import io.timecoin.node.sync.SyncTimer.BlocksArrived;
 import io.timecoin.node.sync.SyncTimer.InitialQueryExpired;
 import io.timecoin.node.sync.SyncTimer.RequestExpired;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class BlockSyncTest {
-    private static final ConnectionId FIRST = new ConnectionId(1);
-    private static final ConnectionId SECOND = new ConnectionId(2);
-    private static final NodeId NODE_ONE = NodeId.fromHex("01".repeat(NodeId.LENGTH));
-    private static final NodeId NODE_TWO = NodeId.fromHex("02".repeat(NodeId.LENGTH));
-    private static final int QUORUM_OF_FOUR = 3;
-
-    private static final Backfill NOTHING_BELOW =
-            new Backfill(SyncSettings.DEFAULT, 1, Hash.ZERO, _ -> Optional.empty());
-
-    private final List<Long> appended = new ArrayList<>();
-    private final BlockSync sync =
-            new BlockSync(
-                    SyncSettings.DEFAULT, 0, QUORUM_OF_FOUR, true, this::append, NOTHING_BELOW);
-
-    private Optional<String> append(CertifiedBlock block) {
-        if (block.block().header().blockReward() < 0) {
-            return Optional.of("its certificate is not valid");
-        }
-        appended.add(block.height());
-        return Optional.empty();
-    }
-
+/** The target height, and when the node counts as caught up. */
+class BlockSyncTest extends SyncFixture {
     @Test
     void stopsAskingWhenAQuorumIncludingItselfAnsweredThatNobodyIsAhead() {
         sync.start();
@@ -103,139 +68,6 @@ class BlockSyncTest {
     }
 
     @Test
-    void fetchesRangeByRangeOnAClaimThatIsNeverATarget() {
-        sync.peerReady(FIRST, NODE_ONE, false);
-
-        assertThat(sync.claimed(FIRST, 150)).contains(new RequestBlocks(FIRST, 1, 101));
-        assertThat(sync.isBehind()).isFalse();
-
-        sync.received(FIRST, blocks(1, 101));
-        assertThat(sync.timerFired(new BlocksArrived()))
-                .contains(new RequestBlocks(FIRST, 102, 202), new RequestStatus(FIRST));
-        assertThat(appended).hasSize(101);
-    }
-
-    @Test
-    void aClaimantThatSkipsTheNextBlockIsBlamedAndNotAskedAgain() {
-        sync.peerReady(FIRST, NODE_ONE, false);
-        sync.claimed(FIRST, 1_000);
-
-        assertThat(sync.received(FIRST, blocks(2, 2)))
-                .singleElement()
-                .isInstanceOf(SyncEffect.Disconnect.class);
-    }
-
-    @Test
-    void aFalseClaimDelaysNoProvenBlock() {
-        sync.peerReady(FIRST, NODE_ONE, false);
-        sync.peerReady(SECOND, NODE_TWO, true);
-        sync.claimed(FIRST, 1_000_000);
-
-        assertThat(sync.proved(SECOND, 2)).contains(new RequestBlocks(SECOND, 1, 2));
-    }
-
-    @Test
-    void sharesMissingRangesAmongPeersAndAppendsInOrder() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.peerReady(SECOND, NODE_TWO, true);
-
-        assertThat(sync.proved(FIRST, 150)).contains(new RequestBlocks(FIRST, 1, 101));
-        assertThat(sync.proved(SECOND, 150)).contains(new RequestBlocks(SECOND, 102, 150));
-        receive(SECOND, blocks(102, 150));
-        assertThat(appended).isEmpty();
-
-        receive(FIRST, blocks(1, 101));
-        assertThat(appended)
-                .containsExactlyElementsOf(LongStream.rangeClosed(1, 150).boxed().toList());
-        assertThat(sync.isBehind()).isFalse();
-    }
-
-    @Test
-    void asksForTheNextBlocksBeforeItChecksThoseThatCame() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.proved(FIRST, 150);
-
-        List<SyncEffect> effects = sync.received(FIRST, blocks(1, 101));
-
-        assertThat(effects)
-                .contains(new RequestBlocks(FIRST, 102, 150))
-                .contains(new Arm(new BlocksArrived(), Duration.ZERO));
-        assertThat(appended).isEmpty();
-        sync.timerFired(new BlocksArrived());
-        assertThat(appended).hasSize(101);
-    }
-
-    @Test
-    void asksForTheRestWhenAPeerAnswersWithFewerBlocks() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.proved(FIRST, 10);
-
-        List<SyncEffect> effects = receive(FIRST, blocks(1, 4));
-
-        assertThat(appended).containsExactly(1L, 2L, 3L, 4L);
-        assertThat(effects).contains(new RequestBlocks(FIRST, 5, 10));
-    }
-
-    @Test
-    void asksAnotherPeerWhenOneDoesNotAnswerInTime() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.peerReady(SECOND, NODE_TWO, true);
-        sync.proved(FIRST, 5);
-        sync.proved(SECOND, 5);
-
-        List<SyncEffect> effects = sync.timerFired(new RequestExpired(FIRST, 1));
-
-        assertThat(effects).contains(new RequestBlocks(SECOND, 1, 5));
-        assertThat(receive(FIRST, blocks(1, 5))).isEmpty();
-        assertThat(appended).isEmpty();
-    }
-
-    @Test
-    void givesAPeerOnASlowLinkMoreTimeWithEachRequestThatExpired() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        RequestExpired expiry = new RequestExpired(FIRST, 1);
-
-        for (int seconds : new int[] {5, 10, 20, 40, 80, 80}) {
-            assertThat(sync.proved(FIRST, 5))
-                    .contains(new SyncEffect.Arm(expiry, Duration.ofSeconds(seconds)));
-            sync.timerFired(expiry);
-        }
-    }
-
-    @Test
-    void ignoresATimerOfARequestThatWasAnswered() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.proved(FIRST, 5);
-        receive(FIRST, blocks(1, 5));
-
-        assertThat(sync.timerFired(new RequestExpired(FIRST, 1))).isEmpty();
-    }
-
-    @Test
-    void blamesThePeerWhoseBlockDoesNotFollowAndAsksAnother() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.peerReady(SECOND, NODE_TWO, true);
-        sync.proved(FIRST, 2);
-        sync.proved(SECOND, 2);
-
-        List<SyncEffect> effects = receive(FIRST, List.of(block(1, -1), block(2, 0)));
-
-        assertThat(effects)
-                .contains(new Disconnect(FIRST, "its certificate is not valid"))
-                .contains(new RequestBlocks(SECOND, 1, 2));
-        assertThat(appended).isEmpty();
-    }
-
-    @Test
-    void takesNoBlocksThatItDidNotAskFor() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-
-        assertThat(receive(FIRST, blocks(1, 3))).isEmpty();
-
-        assertThat(appended).isEmpty();
-    }
-
-    @Test
     void forgetsWhatConsensusCommittedMeanwhile() {
         sync.peerReady(FIRST, NODE_ONE, true);
         sync.proved(FIRST, 1);
@@ -245,47 +77,6 @@ class BlockSyncTest {
 
         assertThat(appended).isEmpty();
         assertThat(sync.isBehind()).isFalse();
-    }
-
-    @Test
-    void asksAnotherPeerWhenAConnectionEnds() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.peerReady(SECOND, NODE_TWO, true);
-        sync.proved(FIRST, 3);
-        sync.proved(SECOND, 3);
-
-        assertThat(sync.peerGone(FIRST)).contains(new RequestBlocks(SECOND, 1, 3));
-    }
-
-    @Test
-    void asksAnotherAsWellWhenOneHoldsUpTheOthers() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.peerReady(SECOND, NODE_TWO, true);
-        sync.proved(FIRST, 1_000);
-        sync.proved(SECOND, 1_000);
-        receive(SECOND, blocks(102, 202));
-        receive(SECOND, blocks(203, 303));
-
-        List<SyncEffect> effects = receive(SECOND, blocks(304, 404));
-
-        assertThat(effects).contains(new RequestBlocks(SECOND, 1, 101));
-        receive(SECOND, blocks(1, 101));
-        assertThat(appended).hasSize(404);
-    }
-
-    @Test
-    void remembersWhoWasAtFaultWhenItComesBackOverAnotherConnection() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.proved(FIRST, 5);
-        sync.timerFired(new RequestExpired(FIRST, 1));
-        sync.peerGone(FIRST);
-        ConnectionId again = new ConnectionId(0);
-        sync.peerReady(again, NODE_ONE, true);
-        sync.peerReady(SECOND, NODE_TWO, true);
-        sync.proved(again, 5);
-        sync.peerGone(again);
-
-        assertThat(sync.proved(SECOND, 5)).contains(new RequestBlocks(SECOND, 1, 5));
     }
 
     @Test
@@ -311,26 +102,6 @@ class BlockSyncTest {
     }
 
     @Test
-    void asksForAHundredAndOneBlocksAtMostAndNoMoreThanFourRangesAhead() {
-        List<RequestBlocks> asked = new ArrayList<>();
-        for (int peer = 1; peer <= 8; peer++) {
-            ConnectionId connection = new ConnectionId(peer);
-            sync.peerReady(connection, NodeId.fromHex("%02x".formatted(peer).repeat(32)), true);
-            sync.proved(connection, 10_000).stream()
-                    .filter(RequestBlocks.class::isInstance)
-                    .map(RequestBlocks.class::cast)
-                    .forEach(asked::add);
-        }
-
-        assertThat(asked)
-                .containsExactly(
-                        new RequestBlocks(new ConnectionId(1), 1, 101),
-                        new RequestBlocks(new ConnectionId(2), 102, 202),
-                        new RequestBlocks(new ConnectionId(3), 203, 303),
-                        new RequestBlocks(new ConnectionId(4), 304, 404));
-    }
-
-    @Test
     void afterEveryPeerHasTimedOutItIsStillBehindAndHasHeardNoQuorum() {
         connectBothAt(600);
         sync.timerFired(new InitialQueryExpired());
@@ -344,20 +115,6 @@ class BlockSyncTest {
         assertThat(sync.proved(FIRST, 600)).contains(new RequestBlocks(FIRST, 1, 101));
         sync.proved(SECOND, 600);
         assertThat(sync.hasQuorumResponded()).isTrue();
-    }
-
-    @Test
-    void aSlowPeerIsNotBlamedForAnsweringBothAnExpiredRequestAndItsRepetition() {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.proved(FIRST, 150);
-        sync.timerFired(new RequestExpired(FIRST, 1));
-        sync.proved(FIRST, 150);
-        receive(FIRST, blocks(1, 101));
-
-        assertThat(receive(FIRST, blocks(1, 101))).isEmpty();
-
-        receive(FIRST, blocks(102, 150));
-        assertThat(appended).hasSize(150);
     }
 
     @Test
@@ -381,73 +138,5 @@ class BlockSyncTest {
         sync.committed(1);
 
         assertThat(sync.isBehind()).isFalse();
-    }
-
-    @Test
-    void asksForNothingAheadWhileFullBlocksWaitButAlwaysForTheNextBlock() {
-        connectBothAt(600);
-
-        assertThat(receive(SECOND, List.of(fullBlock(102))))
-                .as("the first peer's answer may be as large")
-                .noneMatch(RequestBlocks.class::isInstance);
-
-        assertThat(receive(FIRST, List.of(fullBlock(1))))
-                .filteredOn(RequestBlocks.class::isInstance)
-                .containsExactly(new RequestBlocks(FIRST, 2, 101));
-    }
-
-    @Test
-    void blocksBeyondTheByteBudgetAreDroppedAndFetchedInTheirTurn() {
-        connectBothAt(105);
-        receive(
-                SECOND,
-                LongStream.rangeClosed(102, 105).mapToObj(BlockSyncTest::fullBlock).toList());
-
-        List<SyncEffect> effects = receive(FIRST, blocks(1, 101));
-
-        assertThat(appended).hasSize(103);
-        assertThat(effects)
-                .filteredOn(RequestBlocks.class::isInstance)
-                .containsExactly(new RequestBlocks(FIRST, 104, 105));
-    }
-
-    private void connectBothAt(long height) {
-        sync.peerReady(FIRST, NODE_ONE, true);
-        sync.peerReady(SECOND, NODE_TWO, true);
-        sync.proved(FIRST, height);
-        sync.proved(SECOND, height);
-    }
-
-    private static CertifiedBlock fullBlock(long height) {
-        TxOutput large = new TxOutput(1, Bytes.of(new byte[999_000]));
-        Transaction payment = new Transaction(1, List.of(), List.of(large), 0, 0);
-        CertifiedBlock empty = block(height, 0);
-        return new CertifiedBlock(
-                new Block(empty.block().header(), Collections.nCopies(4, payment), List.of()),
-                empty.certificate());
-    }
-
-    /** Returns the effects of receiving the blocks and appending them. */
-    private List<SyncEffect> receive(ConnectionId from, List<CertifiedBlock> blocks) {
-        List<SyncEffect> effects = new ArrayList<>(sync.received(from, blocks));
-        effects.stream()
-                .filter(new Arm(new BlocksArrived(), Duration.ZERO)::equals)
-                .findFirst()
-                .ifPresent(_ -> effects.addAll(sync.timerFired(new BlocksArrived())));
-        return effects;
-    }
-
-    private static List<CertifiedBlock> blocks(long start, long end) {
-        return LongStream.rangeClosed(start, end).mapToObj(height -> block(height, 0)).toList();
-    }
-
-    private static CertifiedBlock block(long height, long reward) {
-        Block block =
-                new Block(
-                        new BlockHeader(1, height, Hash.ZERO, Hash.ZERO, height, reward),
-                        List.of(),
-                        List.of());
-        return new CertifiedBlock(
-                block, new CommitCertificate(height, 0, block.hash(), Hash.ZERO, List.of()));
     }
 }
