@@ -5,6 +5,9 @@
 # Before you apply it, replace each rewardAddress with an address of your own wallet. Nobody has the key of this
 # placeholder, so its rewards are lost, and the field cannot change later. Without the field, rewards pile up on the
 # signing keys in the cluster.
+#
+# Enable collateralAddress, with an address of a wallet outside the cluster, so that no key in the cluster can spend the
+# collateral of masternodes that you add later (docs/security.md). It cannot be added to an existing pool.
 apiVersion: time-coin.io/v1alpha1
 kind: TimeNetwork
 metadata:
@@ -21,6 +24,7 @@ spec:
       replicas: 3
       env: [{name: TIME_LOG_FORMAT, value: ecs}]
       rewardAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
+      # collateralAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
       storage: {size: 50Gi, reclaim: Retain}
       resources:
         requests: {cpu: 500m, memory: 512Mi}
@@ -30,6 +34,7 @@ spec:
       replicas: 3
       env: [{name: TIME_LOG_FORMAT, value: ecs}]
       rewardAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
+      # collateralAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
       storage: {size: 50Gi, reclaim: Retain}
       resources:
         requests: {cpu: 500m, memory: 512Mi}
@@ -39,6 +44,7 @@ spec:
       replicas: 4
       env: [{name: TIME_LOG_FORMAT, value: ecs}]
       rewardAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
+      # collateralAddress: TIME1ChangeThisToYourAddressXXXXZHmUky
       storage: {size: 20Gi, reclaim: Retain}
       resources:
         requests: {cpu: 250m, memory: 256Mi}

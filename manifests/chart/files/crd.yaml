@@ -813,6 +813,14 @@ spec:
                       description: Additional Pod annotations.
                       maxProperties: 32
                       type: object
+                    collateralAddress:
+                      description: 'Address that owns the collateral of the masternodes
+                        that join after the genesis, so that no key in the cluster
+                        can spend it. The funding key pays the collateral and does
+                        not get it back. Immutable. Default: the funding key''s address.'
+                      maxLength: 38
+                      pattern: ^TIME[01][1-9A-HJ-NP-Za-km-z]{32,33}$
+                      type: string
                     env:
                       description: Environment variables, which set node settings.
                       items:
@@ -1337,6 +1345,14 @@ spec:
                     message: 'node is a reserved container name: choose another name'
                     rule: '!has(self.initContainers) || !self.initContainers.exists(c,
                       c.name == ''node'')'
+                  - fieldPath: .collateralAddress
+                    message: 'tiers None and Free lock no collateral: remove collateralAddress'
+                    rule: '!has(self.collateralAddress) || !(self.tier in [''None'',
+                      ''Free''])'
+                  - fieldPath: .collateralAddress
+                    message: 'nobody has the key of this placeholder: use an address
+                      from time-cli wallet addresses'
+                    rule: '!has(self.collateralAddress) || !self.collateralAddress.contains(''ChangeThisToYourAddress'')'
                 maxItems: 16
                 minItems: 1
                 type: array
@@ -1861,6 +1877,11 @@ spec:
               rule: 'self.masternodes.all(p, !has(p.rewardAddress) || p.rewardAddress.startsWith(self.chain.network
                 == ''Mainnet'' ? ''TIME1'' : ''TIME0''))'
             - fieldPath: .masternodes
+              message: collateralAddress begins with TIME0 on Testnet and with TIME1
+                on Mainnet
+              rule: 'self.masternodes.all(p, !has(p.collateralAddress) || p.collateralAddress.startsWith(self.chain.network
+                == ''Mainnet'' ? ''TIME1'' : ''TIME0''))'
+            - fieldPath: .masternodes
               message: 'tier of a pool cannot change: its collateral is on the chain;
                 add a pool and shrink this one'
               rule: oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name
@@ -1872,6 +1893,13 @@ spec:
               rule: oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name
                 || (has(p.rewardAddress) == has(o.rewardAddress) && (!has(p.rewardAddress)
                 || p.rewardAddress == o.rewardAddress))))
+            - fieldPath: .masternodes
+              message: 'collateralAddress of a pool cannot be added, changed or removed:
+                the chain has the owner of its collateral; add a pool with the new
+                address and shrink this one'
+              rule: oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name
+                || (has(p.collateralAddress) == has(o.collateralAddress) && (!has(p.collateralAddress)
+                || p.collateralAddress == o.collateralAddress))))
             - fieldPath: .masternodes
               message: 'storageClassName of a pool cannot change: add a pool with
                 the new class and shrink this one'
@@ -2049,6 +2077,47 @@ spec:
                         type: array
                     type: object
                 type: object
+              collateral:
+                description: Unspent collateral that a pool's collateralAddress owns,
+                  also after its masternode or pool is removed. Lists at most 100
+                  outputs, released ones first.
+                items:
+                  properties:
+                    address:
+                      description: Address that owns the collateral.
+                      type: string
+                    amount:
+                      description: Amount in TIME.
+                      type: string
+                    masternode:
+                      description: Name of the masternode.
+                      type: string
+                    message:
+                      description: How the owner spends released collateral.
+                      type: string
+                    publicKey:
+                      description: Public key of the masternode.
+                      type: string
+                    state:
+                      description: Locked while the masternode is registered with
+                        it, then Released.
+                      enum:
+                      - Locked
+                      - Released
+                      type: string
+                    txid:
+                      description: The registration transaction, whose output 0 is
+                        the collateral.
+                      type: string
+                  required:
+                  - address
+                  - amount
+                  - masternode
+                  - publicKey
+                  - state
+                  - txid
+                  type: object
+                type: array
               conditions:
                 description: Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal,
                   VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,26 @@ class UpdateTest {
     void refuses(String field, String value, String problem) {
         assertThat(problems(CHECKER.checkUpdate(old(), with(field, value))))
                 .containsExactly(problem);
+    }
+
+    @Test
+    void refusesToAddChangeOrRemoveACollateralAddress() {
+        String field = "/spec/masternodes/0/collateralAddress";
+        ObjectNode cold = with(field, "TIME0111111111111111111111111111111111");
+        TimeNetwork stored = accepted(CHECKER.check(cold));
+
+        assertThat(problems(CHECKER.checkUpdate(stored, cold))).isEmpty();
+        for (CheckResult result :
+                List.of(
+                        CHECKER.checkUpdate(old(), cold),
+                        CHECKER.checkUpdate(
+                                stored, with(field, "TIME0222222222222222222222222222222222")),
+                        CHECKER.checkUpdate(stored, valid()))) {
+            assertThat(problems(result))
+                    .singleElement()
+                    .asString()
+                    .contains("collateralAddress of a pool cannot be added, changed or removed");
+        }
     }
 
     @Test

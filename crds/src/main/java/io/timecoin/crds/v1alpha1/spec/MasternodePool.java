@@ -39,6 +39,16 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.initContainers) || !self.initContainers.exists(c, c.name == 'node')",
         fieldPath = ".initContainers",
         message = "node is a reserved container name: choose another name")
+@ValidationRule(
+        value = "!has(self.collateralAddress) || !(self.tier in ['None', 'Free'])",
+        fieldPath = ".collateralAddress",
+        message = "tiers None and Free lock no collateral: remove collateralAddress")
+@ValidationRule(
+        value =
+                "!has(self.collateralAddress) || !self.collateralAddress.contains('ChangeThisToYourAddress')",
+        fieldPath = ".collateralAddress",
+        message =
+                "nobody has the key of this placeholder: use an address from time-cli wallet addresses")
 public record MasternodePool(
         @JsonPropertyDescription(
                         "Name of the pool, unique in the network. Its masternodes are named <network>-<name>-<ordinal>.")
@@ -108,7 +118,12 @@ public record MasternodePool(
         @JsonPropertyDescription(
                         "Init containers, as in a Pod (kubectl explain pod.spec.initContainers). With restartPolicy: Always they are sidecars, which start before the node and stop after it.")
                 @Size(max = 16)
-                List<Container> initContainers) {
+                List<Container> initContainers,
+        @JsonPropertyDescription(
+                        "Address that owns the collateral of the masternodes that join after the genesis, so that no key in the cluster can spend it. The funding key pays the collateral and does not get it back. Immutable. Default: the funding key's address.")
+                @Pattern("^TIME[01][1-9A-HJ-NP-Za-km-z]{32,33}$")
+                @Size(max = 38)
+                @Nullable String collateralAddress) {
 
     public MasternodePool {
         requireNonNull(name, "name of a pool");
@@ -138,6 +153,54 @@ public record MasternodePool(
         volumes = volumes == null ? List.of() : List.copyOf(volumes);
         volumeMounts = volumeMounts == null ? List.of() : List.copyOf(volumeMounts);
         initContainers = initContainers == null ? List.of() : List.copyOf(initContainers);
+    }
+
+    /** Creates a pool whose collateral the funding key owns. */
+    public MasternodePool(
+            String name,
+            Tier tier,
+            Integer replicas,
+            @Nullable String rewardAddress,
+            @Nullable SecretRef keySecretRef,
+            StorageSpec storage,
+            ResourceRequirements resources,
+            Map<String, String> labels,
+            Map<String, String> annotations,
+            Map<String, String> nodeSelector,
+            List<Toleration> tolerations,
+            @Nullable Affinity affinity,
+            @Nullable String priorityClassName,
+            List<TopologySpreadConstraint> topologySpreadConstraints,
+            List<EnvSetting> env,
+            @Nullable PodSecurityContext podSecurityContext,
+            List<EnvFromSource> envFrom,
+            @Nullable String serviceAccountName,
+            List<Volume> volumes,
+            List<VolumeMount> volumeMounts,
+            List<Container> initContainers) {
+        this(
+                name,
+                tier,
+                replicas,
+                rewardAddress,
+                keySecretRef,
+                storage,
+                resources,
+                labels,
+                annotations,
+                nodeSelector,
+                tolerations,
+                affinity,
+                priorityClassName,
+                topologySpreadConstraints,
+                env,
+                podSecurityContext,
+                envFrom,
+                serviceAccountName,
+                volumes,
+                volumeMounts,
+                initContainers,
+                null);
     }
 
     /** Creates a pool without a custom security context, envFrom, service account, volumes or init containers. */

@@ -54,6 +54,11 @@ import org.jspecify.annotations.Nullable;
         message = "rewardAddress begins with TIME0 on Testnet and with TIME1 on Mainnet")
 @ValidationRule(
         value =
+                "self.masternodes.all(p, !has(p.collateralAddress) || p.collateralAddress.startsWith(self.chain.network == 'Mainnet' ? 'TIME1' : 'TIME0'))",
+        fieldPath = ".masternodes",
+        message = "collateralAddress begins with TIME0 on Testnet and with TIME1 on Mainnet")
+@ValidationRule(
+        value =
                 "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || p.tier == o.tier))",
         fieldPath = ".masternodes",
         message =
@@ -64,6 +69,12 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".masternodes",
         message =
                 "rewardAddress of a pool cannot change: its masternodes are registered on the chain with it; add a pool with the new address and shrink this one")
+@ValidationRule(
+        value =
+                "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || (has(p.collateralAddress) == has(o.collateralAddress) && (!has(p.collateralAddress) || p.collateralAddress == o.collateralAddress))))",
+        fieldPath = ".masternodes",
+        message =
+                "collateralAddress of a pool cannot be added, changed or removed: the chain has the owner of its collateral; add a pool with the new address and shrink this one")
 @ValidationRule(
         value =
                 "oldSelf.masternodes.all(o, self.masternodes.all(p, p.name != o.name || (has(p.storage.storageClassName) == has(o.storage.storageClassName) && (!has(p.storage.storageClassName) || p.storage.storageClassName == o.storage.storageClassName))))",

@@ -43,7 +43,53 @@ public record TimeNetworkStatus(
                 List<MemberStatus> members,
         @JsonPropertyDescription(
                         "Ready, HandshakesHealthy, BlocksAdvancing, PaymentsFinal, VersionsMatch, RolloutComplete, Scaled, Degraded; Reconciling or Stalled while true; Seated and FaultTolerant on an open chain under rule set 3; Hibernated while spec.hibernate names masternodes; BackedUp and ConsoleAvailable where the spec asks for them.")
-                List<Condition> conditions) {
+                List<Condition> conditions,
+        @JsonPropertyDescription(
+                        "Unspent collateral that a pool's collateralAddress owns, also after its masternode or pool is removed. Lists at most 100 outputs, released ones first.")
+                List<CollateralStatus> collateral) {
+    /** Creates a status without collateral. */
+    public TimeNetworkStatus(
+            @Nullable Long observedGeneration,
+            @Nullable Phase phase,
+            @Nullable String version,
+            @Nullable String image,
+            @Nullable MasternodeCounts masternodes,
+            @Nullable ConnectionCounts connections,
+            @Nullable ChainStatus chain,
+            @Nullable RolloutStatus rollout,
+            @Nullable ScalingStatus scaling,
+            @Nullable HibernationStatus hibernation,
+            List<String> hibernated,
+            @Nullable RepairStatus repair,
+            @Nullable StableRevision stable,
+            List<PlannedWave> plan,
+            @Nullable PendingChange pending,
+            @Nullable String failedRevision,
+            List<RolloutRecord> history,
+            List<MemberStatus> members,
+            List<Condition> conditions) {
+        this(
+                observedGeneration,
+                phase,
+                version,
+                image,
+                masternodes,
+                connections,
+                chain,
+                rollout,
+                scaling,
+                hibernation,
+                hibernated,
+                repair,
+                stable,
+                plan,
+                pending,
+                failedRevision,
+                history,
+                members,
+                conditions,
+                List.of());
+    }
 
     /** Creates a status without hibernation, repair or a pending change. */
     public TimeNetworkStatus(
@@ -90,6 +136,7 @@ public record TimeNetworkStatus(
         history = history == null ? List.of() : List.copyOf(history);
         members = members == null ? List.of() : List.copyOf(members);
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
+        collateral = collateral == null ? List.of() : List.copyOf(collateral);
     }
 
     /** Returns an empty builder. */
@@ -118,7 +165,8 @@ public record TimeNetworkStatus(
                 .failedRevision(failedRevision)
                 .history(history)
                 .members(members)
-                .conditions(conditions);
+                .conditions(conditions)
+                .collateral(collateral);
     }
 
     /** Builds a {@link TimeNetworkStatus}. */
@@ -142,6 +190,7 @@ public record TimeNetworkStatus(
         private List<RolloutRecord> history = List.of();
         private List<MemberStatus> members = List.of();
         private List<Condition> conditions = List.of();
+        private List<CollateralStatus> collateral = List.of();
 
         private Builder() {}
 
@@ -240,6 +289,11 @@ public record TimeNetworkStatus(
             return this;
         }
 
+        public Builder collateral(List<CollateralStatus> collateral) {
+            this.collateral = collateral;
+            return this;
+        }
+
         public TimeNetworkStatus build() {
             return new TimeNetworkStatus(
                     observedGeneration,
@@ -260,7 +314,8 @@ public record TimeNetworkStatus(
                     failedRevision,
                     history,
                     members,
-                    conditions);
+                    conditions,
+                    collateral);
         }
     }
 }

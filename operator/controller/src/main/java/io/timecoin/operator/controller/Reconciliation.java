@@ -116,8 +116,11 @@ final class Reconciliation {
         Instant now = operator.clock().instant();
         TimeNetwork resolved = JoinedChain.resolve(network, identity::genesis);
         Decision decision = Rollout.decide(resolved, observed, status.stored(), now);
-        TimeNetworkStatus next =
-                reconcileRepair(reports.withConditions(decision.status(), auxiliary, now));
+        TimeNetworkStatus decided =
+                registrations(identity)
+                        .collateral(() -> operator.observer().firstReady(network, cluster))
+                        .addTo(decision.status(), status.stored());
+        TimeNetworkStatus next = reconcileRepair(reports.withConditions(decided, auxiliary, now));
 
         hasObserved = true;
         if (!reports.store(decision, next, auxiliary, now)) {

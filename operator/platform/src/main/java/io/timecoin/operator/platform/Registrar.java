@@ -38,14 +38,19 @@ import java.util.stream.Collectors;
  * has spent its input. For the same reason the caller must keep faucets and load generators off the funding key
  * meanwhile.
  *
- * <p>A deregistration returns the collateral, by spending the output that locks it.
+ * <p>A deregistration returns the collateral, by spending the output that locks it. Collateral that a pool's
+ * {@code collateralAddress} owns never returns, so it is paid once for each time that the spec adds the masternode.
+ * Otherwise whoever can deregister the masternode could drain the funding key.
  */
 public final class Registrar {
+    /** The TimeNetwork annotation that lists the registration transactions whose collateral may be paid again. */
+    public static final String REPLACE_COLLATERAL = "time-coin.io/replace-collateral";
+
     /**
      * One membership change takes effect per block, and the queue is short. A change without effect after this many
      * blocks was undone by another holder of the masternode's key.
      */
-    private static final long MAX_PENDING_BLOCKS = 20;
+    static final long MAX_PENDING_BLOCKS = 20;
 
     private final Genesis genesis;
     private final RpcClient node;
@@ -75,15 +80,26 @@ public final class Registrar {
 
     /** Sends the transaction that a masternode needs, if any. */
     private interface Step {
-        void run() throws RpcException, WalletException, InterruptedException;
+        void run() throws RefusedException, RpcException, WalletException, InterruptedException;
+    }
+
+    /** The user must act before collateral is locked. The message says what the registration waits for. */
+    private static final class RefusedException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        RefusedException(String message) {
+            super(message);
+        }
     }
 
     /**
      * Registers an unregistered masternode.
      *
+     * @param annotations the network's annotations, for {@link #REPLACE_COLLATERAL}
      * @return what blocks the registration; empty while it is pending
      */
-    public Optional<RegistrationBlocker> register(Masternodes.Desired masternode, MasternodeKey key)
+    public Optional<RegistrationBlocker> register(
+            Masternodes.Desired masternode, MasternodeKey key, Map<String, String> annotations)
             throws InterruptedException {
         String name = masternode.name();
         return attempt(() -> {
@@ -93,10 +109,54 @@ public final class Registrar {
             if (collateral(name).isPresent()) {
                 // It was deregistered externally: reclaim the old collateral before locking more.
                 leave(name, key);
-            } else {
-                join(new KeyedMasternode(masternode, key.publicKey()), key);
+                return;
             }
+            Optional<Address> cold = collateralAddress(masternode, key);
+            if (cold.isPresent()) {
+                requireConsent(name, cold.get(), annotations);
+            }
+            join(new KeyedMasternode(masternode, key.publicKey()), key, cold.orElse(owner));
         });
+    }
+
+    /** Validates what the CRD cannot: the checksum, and that the network does not hold the address's key. */
+    private Optional<Address> collateralAddress(Masternodes.Desired masternode, MasternodeKey key)
+            throws RefusedException {
+        String text = masternode.pool().collateralAddress();
+        if (text == null) {
+            return Optional.empty();
+        }
+        String problem;
+        try {
+            Address address = Address.parse(text);
+            if (address.network() != genesis.type()) {
+                problem = "it belongs to the " + address.network().wireName();
+            } else if (address.equals(owner)
+                    || address.equals(Address.of(key.publicKey(), genesis.type()))) {
+                problem = "this network holds its key";
+            } else {
+                return Optional.of(address);
+            }
+        } catch (IllegalArgumentException e) {
+            problem = e.getMessage();
+        }
+        throw new RefusedException(
+                "a pool with a usable collateralAddress instead of %s: %s. No coins were sent; replace pool %s"
+                        .formatted(text, problem, masternode.pool().name()));
+    }
+
+    /** Refuses to pay a collateral address twice for a masternode that this registrar did not deregister. */
+    private void requireConsent(String masternode, Address cold, Map<String, String> annotations)
+            throws RefusedException, RpcException, InterruptedException {
+        Optional<Hash> earlier = locked(masternode, cold).map(coin -> coin.outpoint().txid());
+        if (earlier.isEmpty()
+                || annotations.getOrDefault(REPLACE_COLLATERAL, "").contains(earlier.get().toHex())
+                || hasRival(last(masternode).orElseThrow())) {
+            return;
+        }
+        throw new RefusedException(
+                "consent to lock new collateral: %s is no longer registered, and its collateral stays with %s. Scale it away, or pay again from the funding key with the annotation %s: \"%s\""
+                        .formatted(masternode, cold, REPLACE_COLLATERAL, earlier.get().toHex()));
     }
 
     /**
@@ -117,7 +177,7 @@ public final class Registrar {
         try {
             step.run();
             return Optional.empty();
-        } catch (WalletException e) {
+        } catch (RefusedException | WalletException e) {
             return Optional.of(new RegistrationBlocker(true, String.valueOf(e.getMessage())));
         } catch (RpcException e) {
             return Optional.of(
@@ -151,24 +211,35 @@ public final class Registrar {
     private boolean isConflicted(Transaction transaction)
             throws RpcException, InterruptedException {
         for (OutPoint input : transaction.spends()) {
-            Optional<OutputState> state = node.find(Calls.outputState(input));
-            Optional<Hash> spender = state.flatMap(OutputState::finalSpender);
-            if (state.isEmpty()
-                    || (spender.isPresent() && !spender.get().equals(transaction.txid()))) {
+            if (node.find(Calls.outputState(input)).isEmpty()) {
+                return true;
+            }
+        }
+        return hasRival(transaction);
+    }
+
+    /** Whether another transaction has spent an input. An unknown input proves nothing: the node may have pruned it. */
+    private boolean hasRival(Transaction transaction) throws RpcException, InterruptedException {
+        for (OutPoint input : transaction.spends()) {
+            if (node.find(Calls.outputState(input))
+                    .flatMap(OutputState::finalSpender)
+                    .filter(spender -> !spender.equals(transaction.txid()))
+                    .isPresent()) {
                 return true;
             }
         }
         return false;
     }
 
-    private void join(KeyedMasternode masternode, MasternodeKey key)
+    private void join(KeyedMasternode masternode, MasternodeKey key, Address holder)
             throws RpcException, WalletException, InterruptedException {
         Member member = masternode.member(genesis.type());
         signAndSend(
                 masternode.name(),
                 coins(masternode.name()),
                 member.tier().collateral(),
-                first -> MembershipRecord.join(member, owner, genesis.hash(), first, signer(key)));
+                holder,
+                first -> MembershipRecord.join(member, holder, genesis.hash(), first, signer(key)));
     }
 
     private void leave(String masternode, MasternodeKey key)
@@ -178,6 +249,7 @@ public final class Registrar {
                 masternode,
                 collateral.isPresent() ? List.of(collateral.get()) : coins(masternode),
                 0,
+                owner,
                 first -> MembershipRecord.leave(genesis.hash(), first, signer(key)));
     }
 
@@ -189,15 +261,19 @@ public final class Registrar {
             String masternode,
             List<Coin> coins,
             long locked,
+            Address holder,
             Function<OutPoint, MembershipRecord> record)
             throws RpcException, WalletException, InterruptedException {
-        Transaction transaction = sign(coins, locked, record);
+        Transaction transaction = sign(coins, locked, holder, record);
         sent.persist(masternode, transaction);
         node.call(Calls.send(transaction));
     }
 
     private Transaction sign(
-            List<Coin> coins, long locked, Function<OutPoint, MembershipRecord> record)
+            List<Coin> coins,
+            long locked,
+            Address holder,
+            Function<OutPoint, MembershipRecord> record)
             throws WalletException, RpcException, InterruptedException {
         try {
             Registration.Funding paid =
@@ -205,7 +281,7 @@ public final class Registrar {
                             coins,
                             Optional.empty(),
                             locked,
-                            _ -> owner,
+                            _ -> holder,
                             WalletQueries.ruleSet(node));
             List<TxOutput> outputs = paid.outputs(List.of(record.apply(paid.firstInput())));
             return Spending.sign(
@@ -232,9 +308,9 @@ public final class Registrar {
                 .of(owner, 1).stream().filter(coin -> !promised.contains(coin.outpoint())).toList();
     }
 
-    /** Returns the collateral that the masternode's last transaction locked, if it is still unspent. */
+    /** Returns the collateral that the masternode's last transaction locked, if the funding key can still spend it. */
     private Optional<Coin> collateral(String masternode) throws RpcException, InterruptedException {
-        Optional<Coin> locked = last(masternode).flatMap(this::locked);
+        Optional<Coin> locked = locked(masternode, owner);
         if (locked.isEmpty()) {
             return locked;
         }
@@ -243,22 +319,16 @@ public final class Registrar {
                 .flatMap(_ -> locked);
     }
 
-    private Optional<Coin> locked(Transaction transaction) {
-        TxOutput output = transaction.outputs().getFirst();
-        return record(transaction)
-                .map(record -> record.owner(genesis.type()))
-                .filter(holder -> holder.equals(owner) && output.value() > 0)
-                .map(holder ->
-                        new Coin(new OutPoint(transaction.txid(), 0), output.value(), holder));
-    }
-
     private boolean isJoin(Transaction transaction) {
-        return record(transaction).filter(MembershipRecord.Join.class::isInstance).isPresent();
+        return Collateral.lockedBy(transaction, genesis.type()).isPresent();
     }
 
-    private Optional<MembershipRecord> record(Transaction transaction) {
-        return MembershipRecord.parse(
-                transaction.outputs().getFirst().scriptPubkey(), genesis.type());
+    /** Returns the output of the masternode's last transaction, if that is a registration with this owner. */
+    private Optional<Coin> locked(String masternode, Address holder) {
+        return last(masternode)
+                .flatMap(transaction -> Collateral.lockedBy(transaction, genesis.type()))
+                .map(Collateral::coin)
+                .filter(coin -> coin.owner().equals(holder) && coin.value() > 0);
     }
 
     private Optional<Transaction> last(String masternode) {

@@ -53,6 +53,7 @@ class RegistrarTest {
 
     private final Map<String, Transaction> kept = new TreeMap<>();
     private final Map<String, MasternodeKey> keys = new TreeMap<>();
+    private final Map<String, String> annotations = new TreeMap<>();
     private final OwnedKey funding = OwnedKey.of(MasternodeKey.generate().seed());
     private final Address owner = funding.address(NetworkType.TESTNET);
     private ScriptedChain chain;
@@ -217,7 +218,7 @@ class RegistrarTest {
 
     private Optional<RegistrationBlocker> register(Masternodes.Desired masternode)
             throws Exception {
-        return registrar().register(masternode, key(masternode.name()));
+        return registrar().register(masternode, key(masternode.name()), annotations);
     }
 
     private Optional<RegistrationBlocker> deregister(String masternode) throws Exception {

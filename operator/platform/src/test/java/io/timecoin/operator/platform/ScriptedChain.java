@@ -23,6 +23,8 @@ import io.timecoin.node.chain.Utxo;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.Ed25519;
 import io.timecoin.node.crypto.Hash;
+import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.node.masternode.Member;
 import io.timecoin.node.masternode.Membership;
 import io.timecoin.stub.JsonRpcStub;
 import io.timecoin.stub.JsonRpcStub.Refusal;
@@ -33,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A chain with the real rules behind one node's JSON-RPC. The test decides when blocks are committed. */
 public final class ScriptedChain implements AutoCloseable {
@@ -106,6 +109,12 @@ public final class ScriptedChain implements AutoCloseable {
         pending.clear();
     }
 
+    /** Forgets confirmed transactions and spent outputs, as a node that started from a snapshot would. */
+    synchronized void prune() {
+        heights.clear();
+        spent.clear();
+    }
+
     /** Sets whether the node refuses transactions as busy. */
     synchronized void busy(boolean now) {
         busy = now;
@@ -127,6 +136,7 @@ public final class ScriptedChain implements AutoCloseable {
                     JSON.createObjectNode().set("settings", JSON.readTree(genesis.toJson()));
             case "getrules" -> JSON.createObjectNode().put("inForce", RuleSet.SECOND.number());
             case "listunspent" -> unspent(parameters.path(2).path(0).asText());
+            case "getmasternode" -> masternode(PublicKey.fromHex(parameters.path(0).asText()));
             case "sendrawtransaction" -> send(parameters.path(0).asText());
             case "gettransaction" -> transaction(Hash.fromHex(parameters.path(0).asText()));
             case "getutxostate" ->
@@ -150,6 +160,23 @@ public final class ScriptedChain implements AutoCloseable {
                                 .put("txid", utxo.outpoint().txid().toHex())
                                 .put("vout", utxo.outpoint().vout()));
         return list;
+    }
+
+    private JsonNode masternode(PublicKey key) throws Refusal {
+        Stream<Member> joining =
+                pending.values().stream()
+                        .flatMap(one -> Collateral.lockedBy(one, genesis.type()).stream())
+                        .map(Collateral::member);
+        Member member =
+                Stream.concat(membership.registered().members().stream(), joining)
+                        .filter(one -> one.publicKey().equals(key))
+                        .findFirst()
+                        .orElseThrow(() -> Refusal.of("NOT_FOUND", "no masternode has this key"));
+        return JSON.createObjectNode()
+                .put("public_key", key.toHex())
+                .put("tier", member.tier().wireName())
+                .put("reward_address", member.rewardAddress())
+                .put("name", member.name());
     }
 
     private boolean isPromised(OutPoint outpoint) {

@@ -3,6 +3,7 @@ package io.timecoin.timenet.output;
 import io.timecoin.cli.Table;
 import io.timecoin.crds.v1alpha1.status.ChainMemberStatus;
 import io.timecoin.crds.v1alpha1.status.ChainStatus;
+import io.timecoin.crds.v1alpha1.status.CollateralStatus;
 import io.timecoin.crds.v1alpha1.status.ConnectionCounts;
 import io.timecoin.crds.v1alpha1.status.RolloutStatus;
 import io.timecoin.crds.v1alpha1.status.RulesStatus;
@@ -10,10 +11,11 @@ import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.operator.platform.health.HealthSummary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Renders {@code timenet status}: a summary line, the masternode table and any unhealthy conditions.
+ * Renders {@code timenet status}: a summary line, the masternode table, any unhealthy conditions and released collateral.
  *
  * @param displayState the network's state in one word
  * @param masternodes one row per masternode
@@ -25,6 +27,12 @@ public record NetworkReport(
         List<String> lines = new ArrayList<>(List.of(summary(health)));
         addSection(lines, masternodes.lines());
         addSection(lines, StatusLines.unhealthyConditions(status));
+        addSection(
+                lines,
+                status.collateral().stream()
+                        .map(CollateralStatus::message)
+                        .filter(Objects::nonNull)
+                        .toList());
         health.chain().ifPresent(chain -> addChain(lines, chain));
         return List.copyOf(lines);
     }

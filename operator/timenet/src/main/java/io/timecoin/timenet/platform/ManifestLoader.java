@@ -10,6 +10,7 @@ import io.timecoin.crds.check.TimeNetworkChecker;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
 import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
+import io.timecoin.node.chain.Address;
 import io.timecoin.node.text.TextDecoder;
 import io.timecoin.operator.platform.Masternodes;
 import java.io.IOException;
@@ -53,6 +54,7 @@ public final class ManifestLoader {
                             + KIND);
         }
         TimeNetwork network = accepted(file.toString(), checker.check(networks.getFirst()));
+        requireValidCollateralAddresses(file, network.getSpec());
         List<JsonNode> others =
                 objects.stream().filter(object -> !kind(object).equals(KIND)).toList();
         if (!others.isEmpty()) {
@@ -207,6 +209,18 @@ public final class ManifestLoader {
             throw CommandException.badInput("no permission to read " + file);
         } catch (IOException e) {
             throw CommandException.badInput(file + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** The CRD cannot verify a checksum, and the field cannot be corrected once it is stored. */
+    private static void requireValidCollateralAddresses(Path file, TimeNetworkSpec spec) {
+        for (int i = 0; i < spec.masternodes().size(); i++) {
+            String address = spec.masternodes().get(i).collateralAddress();
+            if (address != null) {
+                CommandException.validate(
+                        "%s: spec.masternodes[%d].collateralAddress: ".formatted(file, i),
+                        () -> Address.parse(address));
+            }
         }
     }
 

@@ -42,6 +42,20 @@ class ManifestLoaderTest {
         file = directory.resolve("network.yaml");
     }
 
+    @Test
+    void aCollateralAddressWithATypoIsRefused() throws IOException {
+        String cold =
+                NETWORK.replace(
+                        "tier: Gold",
+                        "tier: Gold, collateralAddress: TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm");
+
+        assertThat(read(cold)).contains("collateralAddress");
+        assertThatThrownBy(() -> read(cold.replace("8Dwm", "8Dwn")))
+                .isInstanceOf(CommandException.class)
+                .hasMessageEndingWith(
+                        "spec.masternodes[0].collateralAddress: the checksum of the address does not match");
+    }
+
     private static String example() {
         try {
             return Files.readString(Path.of("../..", "manifests", "networks", "testnet.yaml"));

@@ -14,8 +14,8 @@ import io.timecoin.operator.controller.observe.VersionCache;
 import io.timecoin.operator.controller.resources.FundingSecret;
 import io.timecoin.operator.controller.resources.KeySecret;
 import io.timecoin.operator.controller.resources.MasternodeIdentity;
+import io.timecoin.operator.platform.CollateralTracker;
 import io.timecoin.operator.platform.MasternodeKey;
-import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.RegistrationRequest;
 import io.timecoin.operator.platform.RegistrationStore;
 import io.timecoin.operator.platform.kubernetes.FundingLease;
@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * Registers and deregisters masternodes, paying with the network's funding key. Each call takes one step and does not
@@ -82,10 +83,17 @@ public final class Registrations {
                                 .isPresent());
     }
 
+    /** Returns the tracker of {@code status.collateral}, which reads the cached Secrets. */
+    public CollateralTracker collateral(Supplier<Optional<NodeAccess>> node) {
+        return new CollateralTracker(
+                network.getSpec(),
+                () -> SecretRegistrationStore.transactions(cluster.all(Secret.class)),
+                node);
+    }
+
     /** Advances the registration of a masternode that is in the spec. */
     public void register(String masternode, Optional<NodeAccess> node, InstantSource clock) {
-        Masternodes.Desired wanted = Masternodes.find(network.getSpec(), masternode).orElseThrow();
-        attempt(new RegistrationRequest.Register(wanted), node, clock);
+        attempt(RegistrationRequest.Register.of(network, masternode).orElseThrow(), node, clock);
     }
 
     /** Advances the deregistration of a masternode. */

@@ -9,6 +9,7 @@ import io.timecoin.node.crypto.Bytes;
 import io.timecoin.operator.controller.apply.Applier;
 import io.timecoin.operator.platform.RegistrationStore;
 import io.timecoin.operator.platform.kubernetes.Labels;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,11 +42,19 @@ final class SecretRegistrationStore implements RegistrationStore {
 
     @Override
     public Map<String, Transaction> all() {
+        return transactions(secrets.values());
+    }
+
+    /** Returns the transactions that the key Secrets among these hold, by masternode. */
+    static Map<String, Transaction> transactions(Collection<Secret> secrets) {
         Map<String, Transaction> kept = new LinkedHashMap<>();
-        secrets.forEach((masternode, secret) ->
-                Labels.findAnnotation(secret, Labels.REGISTRATION)
-                        .map(digits -> Bincode.decodeTransaction(Bytes.fromHex(digits)))
-                        .ifPresent(transaction -> kept.put(masternode, transaction)));
+        for (Secret secret : secrets) {
+            Optional<String> masternode = Labels.find(secret, Labels.MASTERNODE);
+            Optional<String> hex = Labels.findAnnotation(secret, Labels.REGISTRATION);
+            if (masternode.isPresent() && hex.isPresent()) {
+                kept.put(masternode.get(), Bincode.decodeTransaction(Bytes.fromHex(hex.get())));
+            }
+        }
         return kept;
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies to a ConfigMap the part of the status that cannot be observed again: the stable revision, a revision that
- * failed, and the history. Backup tools and GitOps restore a TimeNetwork without its status, and it could then not roll
+ * failed, the history, and the collateral of removed masternodes. Backup tools and GitOps restore a TimeNetwork without its status, and it could then not roll
  * back.
  */
 public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applier applier) {
@@ -35,7 +35,10 @@ public record RolloutCheckpoint(TimeNetwork network, ClusterView cluster, Applie
             return;
         }
         TimeNetworkStatus.Builder copy =
-                TimeNetworkStatus.builder().stable(status.stable()).history(status.history());
+                TimeNetworkStatus.builder()
+                        .stable(status.stable())
+                        .history(status.history())
+                        .collateral(status.collateral());
         RolloutStatus last = status.rollout();
         if (status.failedRevision() != null && last != null && last.completedAt() != null) {
             copy.failedRevision(status.failedRevision()).rollout(last);

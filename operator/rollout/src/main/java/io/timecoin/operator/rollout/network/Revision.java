@@ -38,8 +38,9 @@ public record Revision(String id, String image, String version) {
     /** Hex digits of an ID: short enough for names and labels, long enough for the revisions of one network. */
     private static final int ID_DIGITS = 10;
 
-    /** Pool fields that restart no masternode: {@code replicas} scales, and a volume is expanded online. */
-    private static final List<String> POOL_PARTS_WITHOUT_RESTART = List.of("replicas", "storage");
+    /** Pool fields that restart no masternode: they scale, expand a volume online, or only affect registrations. */
+    private static final List<String> POOL_PARTS_WITHOUT_RESTART =
+            List.of("replicas", "storage", "collateralAddress");
 
     private static final JsonMapper CANONICAL =
             JsonMapper.builder()

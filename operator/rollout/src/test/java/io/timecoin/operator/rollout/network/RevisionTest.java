@@ -35,6 +35,9 @@ class RevisionTest {
         return Stream.of(
                 tree -> tree.withObject("/masternodes/0").put("replicas", 3),
                 tree -> tree.withObject("/masternodes/0/storage").put("size", "20Gi"),
+                tree ->
+                        tree.withObject("/masternodes/0")
+                                .put("collateralAddress", "TIME05nNNWdKkeDKbDY4rZF7keG3mhP7vw8Dwm"),
                 tree -> tree.withArray("peers").addObject().put("address", "seed.example:24100"),
                 tree -> tree.withObject("/rollout").put("paused", true),
                 tree -> tree.withObject("/rollout").put("maxUnavailable", 1),

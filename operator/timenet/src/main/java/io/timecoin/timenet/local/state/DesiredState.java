@@ -3,6 +3,7 @@ package io.timecoin.timenet.local.state;
 import io.timecoin.cli.context.CliContext;
 import io.timecoin.crds.v1alpha1.TimeNetwork;
 import io.timecoin.crds.v1alpha1.TimeNetworkCodec;
+import io.timecoin.operator.platform.Registrar;
 import io.timecoin.operator.rollout.reconcile.Departures;
 import io.timecoin.operator.rollout.reconcile.Promotions;
 import io.timecoin.timenet.state.NetworkFolder;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /** Stores a local network's desired state and, like an API server, increments its generation on each change. */
 public record DesiredState(CliContext context, NetworkFolder network) {
     /**
-     * Stores the network if its spec, or an annotation that rollouts read, has changed.
+     * Stores the network if its spec, or an annotation that the supervisor reads, has changed.
      *
      * @return whether it changed
      */
@@ -42,7 +43,7 @@ public record DesiredState(CliContext context, NetworkFolder network) {
     }
 
     private static List<String> requests(TimeNetwork network) {
-        return Stream.of(Departures.FORCE, Promotions.ANNOTATION)
+        return Stream.of(Departures.FORCE, Promotions.ANNOTATION, Registrar.REPLACE_COLLATERAL)
                 .map(key -> network.getMetadata().getAnnotations().getOrDefault(key, ""))
                 .toList();
     }

@@ -9,8 +9,8 @@ import io.timecoin.crds.v1alpha1.spec.Tier;
 import io.timecoin.crds.v1alpha1.status.TimeNetworkStatus;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.crypto.PublicKey;
+import io.timecoin.operator.platform.CollateralTracker;
 import io.timecoin.operator.platform.EndorsementList;
-import io.timecoin.operator.platform.Masternodes;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.platform.RegistrationRequest;
 import io.timecoin.operator.rollout.network.ContainerState;
@@ -149,6 +149,11 @@ public final class LocalDriver implements AutoCloseable {
                         + (endedByItself ? ": last exit: " + NodeFailure.of(node.log()) : ""));
     }
 
+    /** Returns the tracker of {@code status.collateral}. */
+    CollateralTracker collateral(TimeNetwork desired) {
+        return registrar.collateral(desired.getSpec());
+    }
+
     /** Performs a rollout action. Idempotent. */
     public void act(Action action) {
         NodeFolder node = network.node(action.masternode());
@@ -166,10 +171,7 @@ public final class LocalDriver implements AutoCloseable {
                             .ifPresent(known ->
                                     client.finalizeUpgrade(
                                             ports.rpcUri(known.slot()), Optional.empty()));
-            case Action.Register _ ->
-                    wanted(node)
-                            .map(RegistrationRequest.Register::new)
-                            .ifPresent(registrar::attempt);
+            case Action.Register _ -> wanted(node).ifPresent(registrar::attempt);
             case Action.Deregister _ ->
                     registrar.attempt(new RegistrationRequest.Deregister(node.name()));
             case Action.Remove _ -> remove(node);
@@ -193,9 +195,9 @@ public final class LocalDriver implements AutoCloseable {
     }
 
     /** Rereads the spec for this masternode, because a command may have changed it since the last poll. */
-    private Optional<Masternodes.Desired> wanted(NodeFolder node) {
+    private Optional<RegistrationRequest.Register> wanted(NodeFolder node) {
         return network.desired()
-                .flatMap(desired -> Masternodes.find(desired.getSpec(), node.name()));
+                .flatMap(desired -> RegistrationRequest.Register.of(desired, node.name()));
     }
 
     /** Clears the revision to stop the process, then frees its slot. The command lock keeps the spec stable. */

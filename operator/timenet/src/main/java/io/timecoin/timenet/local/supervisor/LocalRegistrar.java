@@ -4,7 +4,9 @@ import io.timecoin.api.NodeAccess;
 import io.timecoin.cli.context.PortBlock;
 import io.timecoin.cli.context.StateFiles;
 import io.timecoin.cli.context.StateLock;
+import io.timecoin.crds.v1alpha1.spec.TimeNetworkSpec;
 import io.timecoin.node.chain.Genesis;
+import io.timecoin.operator.platform.CollateralTracker;
 import io.timecoin.operator.platform.MasternodeKey;
 import io.timecoin.operator.platform.NodeClient;
 import io.timecoin.operator.platform.RegistrationRequest;
@@ -38,6 +40,12 @@ final class LocalRegistrar {
     /** Returns what blocks each masternode's registration or deregistration, by name. */
     Map<String, RegistrationBlocker> obstacles() {
         return Map.copyOf(obstacles);
+    }
+
+    /** Returns the tracker of {@code status.collateral}. */
+    CollateralTracker collateral(TimeNetworkSpec spec) {
+        return new CollateralTracker(
+                spec, new RegistrationFiles(network.registrations())::all, this::synced);
     }
 
     /** Makes one attempt; called repeatedly until the chain reflects the request. */

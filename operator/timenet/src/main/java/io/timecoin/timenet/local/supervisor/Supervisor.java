@@ -90,8 +90,18 @@ public final class Supervisor {
             Observation observed = driver.observe(desired);
             driver.persistEndorsements(desired, observed);
             NodeFiles.writeRecoveries(network, desired.getSpec().acceptedRecoveries());
-            return Rollout.decide(
-                    JoinedGenesis.resolve(network, desired), observed, previous, clock.instant());
+            Decision decision =
+                    Rollout.decide(
+                            JoinedGenesis.resolve(network, desired),
+                            observed,
+                            previous,
+                            clock.instant());
+            return new Decision(
+                    decision.actions(),
+                    driver.collateral(desired).addTo(decision.status(), previous),
+                    decision.events(),
+                    decision.recheckAfter(),
+                    decision.gates());
         } catch (RuntimeException e) {
             // Without this file, the network was never observed or has been deleted.
             if (Files.exists(network.lastReconcile())) {
