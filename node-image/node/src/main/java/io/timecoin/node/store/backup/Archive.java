@@ -1,5 +1,6 @@
 package io.timecoin.node.store.backup;
 
+import io.timecoin.node.chain.Genesis;
 import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.StoreIdentity;
@@ -18,7 +19,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Manages a directory of {@link Backup}s, named by time ({@code 2026-11-01T030000Z}) and ordered by height. */
+/**
+ * Manages a directory of {@link Backup}s, named by time ({@code 2026-11-01T030000Z}) and ordered by height. Plain files
+ * describe them to the operator's upload to an object store, which cannot open the database.
+ */
 public record Archive(Path directory) {
     private static final Logger LOG = LoggerFactory.getLogger("store");
 
@@ -33,6 +37,15 @@ public record Archive(Path directory) {
     /** Subdirectory for backups with blocks that a rewind dropped. A restore never selects one automatically. */
     private static final String DROPPED = "dropped";
 
+    /** File with the name of the backup that was added last. */
+    private static final String LATEST = "latest";
+
+    /** File in each backup with the chain's genesis. */
+    private static final String GENESIS = "genesis.json";
+
+    /** File in each backup with 32 bytes for each height from 0: the block's hash, or zeros if it is unknown. */
+    private static final String BLOCK_HASHES = "block-hashes";
+
     /**
      * Backs up a data directory, then moves backups of a dropped branch aside and deletes the oldest ones.
      *
@@ -45,8 +58,10 @@ public record Archive(Path directory) {
             List<ArchivedBackup> earlier = readable(directory, genesis);
             StoreFiles.deleteTree(directory.resolve(UNFINISHED));
             Backup.create(data, directory.resolve(UNFINISHED), identity);
+            describe(directory.resolve(UNFINISHED), identity.genesis());
             ArchivedBackup made =
                     ArchivedBackup.read(StoreFiles.move(directory, UNFINISHED, unusedName(now)));
+            Files.writeString(directory.resolve(LATEST), made.directory().getFileName() + "\n");
             int kept = 1;
             for (ArchivedBackup backup : earlier) {
                 if (backup.conflictsWith(made)) {
@@ -62,6 +77,11 @@ public record Archive(Path directory) {
         } catch (IOException e) {
             throw StoreException.ofFileError(directory, e);
         }
+    }
+
+    private static void describe(Path backup, Genesis genesis) throws IOException {
+        Files.writeString(backup.resolve(GENESIS), genesis.toJson());
+        ArchivedBackup.read(backup).writeBlockHashes(backup.resolve(BLOCK_HASHES));
     }
 
     /** Returns an unused name; a clock that was set back may repeat one. */

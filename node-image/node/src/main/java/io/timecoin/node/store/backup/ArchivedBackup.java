@@ -7,6 +7,10 @@ import io.timecoin.node.store.ChainStore;
 import io.timecoin.node.store.StoreFiles;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.error.StoreException;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
@@ -28,6 +32,20 @@ record ArchivedBackup(Path directory, Hash genesis, long height, Hash head) {
                                     () -> StoreException.corrupt(directory, "it has no block"));
             return new ArchivedBackup(
                     directory, StoreFiles.genesis(directory, database), head.height(), head.hash());
+        }
+    }
+
+    /** Writes the hash of every block, in order of height; zeros for a block whose certificate is not stored. */
+    void writeBlockHashes(Path file) throws IOException {
+        try (Database database = StoreFiles.openForReading(directory);
+                OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+            ChainStore store = ChainStore.wrap(directory, database);
+            for (long below = 0; below < height; below++) {
+                Hash hash =
+                        store.certificate(below).map(CommitCertificate::block).orElse(Hash.ZERO);
+                out.write(hash.bytes().toArray());
+            }
+            out.write(head.bytes().toArray());
         }
     }
 

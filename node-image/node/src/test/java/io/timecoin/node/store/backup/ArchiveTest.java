@@ -68,6 +68,21 @@ class ArchiveTest {
     }
 
     @Test
+    void plainFilesDescribeTheLatestBackup() throws IOException {
+        add("archive", 9_000);
+        Hash previous = chain.head().hash();
+        grow(chain.next());
+
+        Path made = add("archive", 1);
+
+        assertThat(directory.resolve("archive/latest")).hasContent("1970-01-02T000000Z");
+        assertThat(made.resolve("genesis.json")).hasContent(chain.genesis().toJson());
+        assertThat(Files.readAllBytes(made.resolve("block-hashes")))
+                .hasSize(Math.toIntExact((chain.head().height() + 1) * Hash.LENGTH))
+                .endsWith(previous.bytes().concat(chain.head().hash().bytes()).toArray());
+    }
+
+    @Test
     void aClockThatWasAheadDecidesNeitherTheNewestNorWhatIsDeleted() {
         Path ofTheFuture = add("archive", 9_000);
         grow(chain.next());
