@@ -3,10 +3,12 @@ package io.timecoin.operator.controller;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import io.timecoin.operator.controller.jobs.BackupTransfer;
+import io.timecoin.operator.controller.objectstore.ObjectStoreCommand;
+import io.timecoin.operator.controller.objectstore.ObjectStoreException;
 import java.io.IOException;
 import java.util.List;
 
-/** Entry point of the image. With arguments it transfers a backup between the Pods of a restore, and starts no Quarkus. */
+/** Entry point of the image. With arguments it transfers a backup, and starts no Quarkus. */
 @QuarkusMain
 public final class OperatorMain {
     private OperatorMain() {}
@@ -17,7 +19,14 @@ public final class OperatorMain {
             return;
         }
         try {
-            BackupTransfer.run(List.of(arguments));
+            switch (arguments[0]) {
+                case ObjectStoreCommand.UPLOAD, ObjectStoreCommand.DOWNLOAD ->
+                        System.out.println(ObjectStoreCommand.run(List.of(arguments)));
+                default -> BackupTransfer.run(List.of(arguments));
+            }
+        } catch (ObjectStoreException e) {
+            System.err.println(e.getMessage());
+            System.exit(1);
         } catch (IOException | IllegalArgumentException e) {
             System.err.println(e);
             System.exit(1);

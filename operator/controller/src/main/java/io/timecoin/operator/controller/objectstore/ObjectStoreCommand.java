@@ -1,5 +1,12 @@
 package io.timecoin.operator.controller.objectstore;
 
+import io.timecoin.node.crypto.Hash;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
 /** The commands of the operator's image that upload and download backups. */
 public final class ObjectStoreCommand {
     /** Uploads the latest backup of the archive directory that follows, then deletes old ones. */
@@ -33,4 +40,45 @@ public final class ObjectStoreCommand {
     public static final String FOLDER = "--folder";
 
     private ObjectStoreCommand() {}
+
+    /**
+     * Runs {@link #UPLOAD} or {@link #DOWNLOAD}, with credentials from the AWS SDK's default chain.
+     *
+     * @param words the command, its directory, and options that each have a value
+     * @return one line that reports the result
+     * @throws ObjectStoreException for any failure
+     */
+    public static String run(List<String> words) {
+        try {
+            return words.getFirst().equals(UPLOAD) ? upload(words) : download(words);
+        } catch (IOException | UncheckedIOException e) {
+            throw new ObjectStoreException(
+                    "cannot use a local file (%s): check the Pod's volumes and their free space"
+                            .formatted(e),
+                    e);
+        }
+    }
+
+    private static String upload(List<String> words) throws IOException {
+        Arguments arguments = Arguments.parse(words, List.of(URL, ENDPOINT, REGION, CA, KEEP));
+        int keep = arguments.keep();
+        Location location = arguments.location();
+        LocalBackup backup = LocalBackup.latest(arguments.directory());
+        try (Bucket bucket = Bucket.open(location)) {
+            ChainFolder folder = new ChainFolder(bucket, backup.manifest().genesis());
+            return new Upload(folder, backup, Upload.ABANDONED_AFTER).run(Instant.now(), keep);
+        }
+    }
+
+    private static String download(List<String> words) throws IOException {
+        Arguments arguments =
+                Arguments.parse(
+                        words, List.of(URL, ENDPOINT, REGION, CA, GENESIS, GENESIS_HASH, FOLDER));
+        Hash genesis = arguments.genesis();
+        Path target = arguments.directory();
+        try (Bucket bucket = Bucket.open(arguments.location())) {
+            return new Download(new ChainFolder(bucket, genesis), target)
+                    .run(arguments.find(FOLDER));
+        }
+    }
 }

@@ -1,0 +1,143 @@
+package io.timecoin.operator.controller.objectstore;
+
+import io.timecoin.node.crypto.Bytes;
+import io.timecoin.node.crypto.Hash;
+import io.timecoin.operator.controller.objectstore.Bucket.Listed;
+import io.timecoin.operator.controller.objectstore.StoredBackup.Finished;
+import io.timecoin.operator.controller.objectstore.StoredBackup.Unfinished;
+import io.timecoin.operator.controller.objectstore.StoredBackup.Unreadable;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * The backups of one chain in a bucket. Objects with other names are never read or deleted.
+ *
+ * <pre>
+ * GENESIS_HASH/genesis.json
+ * GENESIS_HASH/2026-11-01T030000Z-1a2b3c4d/manifest.json, the files that it lists, and possibly dropped
+ * </pre>
+ */
+record ChainFolder(Bucket bucket, Hash genesis) {
+    static final String MANIFEST = "manifest.json";
+
+    /** An empty object that marks a backup with blocks that a rewind dropped. */
+    private static final String DROPPED = "dropped";
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+    private static final Pattern NAME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d{6}Z-[0-9a-f]{8}");
+
+    /** Returns a name with a random part, so that concurrent uploads never share a folder. */
+    static String newName(Instant now) {
+        return TIME.format(now) + "-" + UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    /** Returns the key of a file or backup in the chain's folder. */
+    String key(String name) {
+        return genesis.toHex() + "/" + name;
+    }
+
+    String key(String backup, String file) {
+        return key(backup + "/" + file);
+    }
+
+    String url(String name) {
+        return bucket.location().url(key(name));
+    }
+
+    /** Returns the genesis hashes of the other chains below the prefix. */
+    List<String> otherChains() {
+        return bucket.folders("").stream()
+                .filter(name -> name.matches("[0-9a-f]{64}") && !name.equals(genesis.toHex()))
+                .toList();
+    }
+
+    /** Inspects the backups one by one, so that only one list of files is in memory. */
+    List<StoredBackup> backups() {
+        return bucket.folders(key("")).stream()
+                .filter(NAME.asMatchPredicate())
+                .flatMap(name -> inspect(name).stream())
+                .toList();
+    }
+
+    /** Compares a backup's objects with its manifest; empty if there are none. */
+    Optional<StoredBackup> inspect(String name) {
+        Map<String, Listed> objects = bucket.objects(key(name, ""));
+        Listed listed = objects.get(MANIFEST);
+        if (listed == null) {
+            return objects.values().stream()
+                    .map(Listed::modified)
+                    .max(Comparator.naturalOrder())
+                    .map(lastWrite -> new Unfinished(name, lastWrite));
+        }
+        boolean dropped = objects.containsKey(DROPPED);
+        if (listed.bytes() == 0 || listed.bytes() > Manifest.MAX_BYTES) {
+            return Optional.of(
+                    new Unreadable(
+                            name,
+                            "is damaged (it has %s bytes)".formatted(listed.bytes()),
+                            dropped));
+        }
+        try {
+            Manifest manifest = manifest(name);
+            return Optional.of(
+                    new Finished(
+                            name,
+                            manifest.height(),
+                            manifest.head(),
+                            listed.modified(),
+                            dropped,
+                            damage(manifest, objects)));
+        } catch (IllegalArgumentException e) {
+            return Optional.of(new Unreadable(name, String.valueOf(e.getMessage()), dropped));
+        }
+    }
+
+    private static Optional<String> damage(Manifest manifest, Map<String, Listed> objects) {
+        for (Manifest.Entry file : manifest.files()) {
+            Listed object = objects.get(file.name());
+            if (object == null) {
+                return Optional.of(file.name() + " is missing");
+            }
+            if (object.bytes() != file.bytes()) {
+                return Optional.of(
+                        "%s has %s bytes instead of %s"
+                                .formatted(file.name(), object.bytes(), file.bytes()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    Manifest manifest(String name) {
+        return Manifest.parse(bucket.read(key(name, MANIFEST), 0, Manifest.MAX_BYTES), genesis);
+    }
+
+    /** Reads the hash at a height that an undamaged backup has reached; zero if it is unknown. */
+    Hash blockHash(Finished backup, long height) {
+        String key = key(backup.name(), Manifest.BLOCK_HASHES);
+        return new Hash(Bytes.of(bucket.read(key, height * Hash.LENGTH, Hash.LENGTH)));
+    }
+
+    void markDropped(String name) throws IOException {
+        bucket.put(key(name, DROPPED), new byte[0]);
+    }
+
+    /** Deletes the manifest first, so that an interruption leaves nothing that counts as a backup. */
+    void delete(String name) {
+        bucket.delete(key(name, MANIFEST));
+        for (String file : bucket.objects(key(name, "")).keySet()) {
+            if (Manifest.isFileName(file) || file.equals(DROPPED)) {
+                bucket.delete(key(name, file));
+            }
+        }
+    }
+}
