@@ -64,6 +64,7 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
     private volatile List<TransactionLocation> history = List.of(FIRST);
     private volatile Optional<OutputLock> lock = Optional.empty();
     private volatile CountDownLatch finish = new CountDownLatch(0);
+    private final MemoryFinalityStore store = new MemoryFinalityStore();
     private final Finality finality =
             new Finality(
                     this,
@@ -73,7 +74,6 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
                     stored());
 
     private FinalityStore stored() {
-        MemoryFinalityStore store = new MemoryFinalityStore();
         store.certificates().put(COIN.txid(), certificate(COIN.txid()).orElseThrow());
         return store;
     }
@@ -88,6 +88,11 @@ public final class FakeMoney implements LedgerIndex, FinalityChain {
                 IntStream.range(0, outputs)
                         .mapToObj(i -> owned(new OutPoint(Sha256.hash(Bytes.utf8("" + i)), 0), 1))
                         .toList();
+    }
+
+    /** Stores a locked payment that is not in the mempool. */
+    public void storeLocked(Transaction payment) {
+        store.saveLocks(payment, NOW.getEpochSecond());
     }
 
     /** Replaces the rewards with a masternode's collateral. */

@@ -58,12 +58,17 @@ public final class JsonRpc {
         }
         JsonRpcVersion version = JsonRpcVersion.of(request).orElse(JsonRpcVersion.V2);
         if (!budget.take(request.isArray() ? Math.min(request.size(), MAX_BATCH) : 1)) {
-            // Each call of a batch gets its own error: a WebSocket client cannot match one without an ID.
+            // Each call of a batch gets its own error: a WebSocket client cannot match one without
+            // an ID.
             return request.isArray()
-                    ? batch(version, request, (_, _) -> {
- throw new CallException(ErrorCode.LIMIT_EXCEEDED, TOO_MANY);
-})
-                    : Optional.of(failure(version, idOf(request), ErrorCode.LIMIT_EXCEEDED, TOO_MANY));
+                    ? batch(
+                            version,
+                            request,
+                            (_, _) -> {
+                                throw new CallException(ErrorCode.LIMIT_EXCEEDED, TOO_MANY);
+                            })
+                    : Optional.of(
+                            failure(version, idOf(request), ErrorCode.LIMIT_EXCEEDED, TOO_MANY));
         }
         return request.isArray()
                 ? batch(version, request, invoker)

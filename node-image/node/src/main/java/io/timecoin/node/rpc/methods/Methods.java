@@ -26,7 +26,7 @@ public final class Methods {
                         new BitcoinMethods(node).methods(),
                         new NetworkMethods(node).methods(),
                         new MasternodeMethods(node).methods(),
-                        RecoveryMethods.of(node),
+                        RecoveryMethods.of(node, Runtime.getRuntime().maxMemory()),
                         new ControlMethods(node).methods(served))
                 .flatMap(List::stream)
                 .toList();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.timecoin.node.certificate.recovery.RecoveryRecord;
 import io.timecoin.node.certificate.recovery.RecoverySignature;
 import io.timecoin.node.certificate.recovery.SignedStatement;
+import io.timecoin.node.chain.Bincode;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.crypto.NodeId;
 import io.timecoin.node.recovery.RecoveryAnswer;
@@ -38,6 +39,7 @@ final class RecoveryMethods {
     private static final int PART_BYTES = 512 * 1_024;
 
     private final NodeQuery node;
+    private final long heapBytes;
 
     /** Buffers a record that is too long for one request; guarded by {@code this}. */
     private ByteArrayOutputStream staged = new ByteArrayOutputStream();
@@ -45,12 +47,13 @@ final class RecoveryMethods {
     /** A statement whose later parts are still to be read; guarded by {@code this}. */
     private Bytes unread = Bytes.EMPTY;
 
-    private RecoveryMethods(NodeQuery node) {
+    private RecoveryMethods(NodeQuery node, long heapBytes) {
         this.node = node;
+        this.heapBytes = heapBytes;
     }
 
-    static List<Method> of(NodeQuery node) {
-        RecoveryMethods recovery = new RecoveryMethods(node);
+    static List<Method> of(NodeQuery node, long heapBytes) {
+        RecoveryMethods recovery = new RecoveryMethods(node, heapBytes);
         return List.of(
                 new Method("getrecovery", List.of(), _ -> recovery.state()),
                 new Method("previewrecovery", List.of("survivors", "offset"), recovery::preview),
@@ -81,7 +84,7 @@ final class RecoveryMethods {
     private JsonNode preview(Parameters parameters) throws CallException, InterruptedException {
         SortedSet<NodeId> survivors = survivors(parameters);
         int offset = offset(parameters);
-        return offset > 0 ? part(offset) : submit(new RecoveryRequest.Preview(survivors));
+        return offset > 0 ? part(offset) : makeStatement(new RecoveryRequest.Preview(survivors));
     }
 
     /** A second statement would invalidate the record that other survivors have signed with the first. */
@@ -99,7 +102,7 @@ final class RecoveryMethods {
         if (earlier.isPresent() && !renew) {
             return firstPart(earlier.get().toBytes());
         }
-        return submit(new RecoveryRequest.Declare(survivors));
+        return makeStatement(new RecoveryRequest.Declare(survivors));
     }
 
     private synchronized JsonNode firstPart(Bytes statement) throws CallException {
@@ -137,24 +140,40 @@ final class RecoveryMethods {
                     "offset must be 0 or the %d bytes staged so far, not %d"
                             .formatted(staged.size(), offset));
         }
-        if (offset + part.length() > RecoveryRecord.MAX_BYTES) {
+        try {
+            requireRoomFor(offset + part.length());
+        } catch (CallException tooLarge) {
+            staged = new ByteArrayOutputStream();
+            throw tooLarge;
+        }
+        staged.writeBytes(part.toArray());
+        return LongNode.valueOf(staged.size());
+    }
+
+    /** A statement holds every locked payment, and so will the record. */
+    private JsonNode makeStatement(RecoveryRequest request)
+            throws CallException, InterruptedException {
+        requireRoomFor(
+                node.finality(
+                        finality -> finality.lockedTransactions().mapToLong(Bincode::size).sum()));
+        return submit(request);
+    }
+
+    private void requireRoomFor(long recordBytes) throws CallException {
+        if (recordBytes > RecoveryRecord.MAX_BYTES) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
                     "a record holds at most " + RecoveryRecord.MAX_BYTES + " bytes");
         }
-        long heap = Runtime.getRuntime().maxMemory();
-        if (offset + part.length() > heap / HEAP_PER_RECORD_BYTE) {
-            staged = new ByteArrayOutputStream();
+        if (recordBytes > heapBytes / HEAP_PER_RECORD_BYTE) {
             throw new CallException(
                     ErrorCode.OUT_OF_RANGE,
                     "this node's heap of %d MB holds a record of %d MB at most: restart it with a heap of %d times the record"
                             .formatted(
-                                    heap >> 20,
-                                    (heap / HEAP_PER_RECORD_BYTE) >> 20,
+                                    heapBytes >> 20,
+                                    (heapBytes / HEAP_PER_RECORD_BYTE) >> 20,
                                     HEAP_PER_RECORD_BYTE));
         }
-        staged.writeBytes(part.toArray());
-        return LongNode.valueOf(staged.size());
     }
 
     private JsonNode sign(Parameters parameters) throws CallException, InterruptedException {
