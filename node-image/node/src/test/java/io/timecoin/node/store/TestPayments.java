@@ -92,7 +92,7 @@ public final class TestPayments {
     }
 
     /** Builds the next block and makes its outputs spendable. */
-    Write.Commit commit(List<Transaction> payments) {
+    public Write.Commit commit(List<Transaction> payments) {
         List<Utxo> spent =
                 payments.stream()
                         .flatMap(payment -> payment.spends().stream())

@@ -35,7 +35,7 @@ final class SnapshotExporter {
                         .orElseThrow(() ->
                                 StoreException.noSuchHeight(
                                         directory, height, "its block is not stored"));
-        this.outputs = new HistoricalUtxoSet(store, height);
+        this.outputs = new HistoricalUtxoSet(store, height, HistoricalUtxoSet.MAX_DIFFERENCES);
     }
 
     /** Writes the snapshot in verification order, and checks the UTXO set against the certificate. */
