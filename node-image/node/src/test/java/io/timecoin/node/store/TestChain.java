@@ -63,6 +63,16 @@ public final class TestChain {
     }
 
     public TestChain(String network, AdmissionRule admission) {
+        this(network, admission, "TIME0reward");
+    }
+
+    /** A chain whose genesis a node accepts from a file. */
+    static TestChain withValidRewardAddress() {
+        return new TestChain(
+                "test", AdmissionRule.CLOSED, Address.of(KEY, NetworkType.TESTNET).toString());
+    }
+
+    private TestChain(String network, AdmissionRule admission, String rewardAddress) {
         genesis =
                 new Genesis(
                         network,
@@ -70,7 +80,7 @@ public final class TestChain {
                         2,
                         1_764_547_200,
                         admission,
-                        List.of(new Member(KEY, MasternodeTier.FREE, "TIME0reward", "free-0")),
+                        List.of(new Member(KEY, MasternodeTier.FREE, rewardAddress, "free-0")),
                         List.of());
         membership = Membership.genesis(genesis.memberSet());
     }
