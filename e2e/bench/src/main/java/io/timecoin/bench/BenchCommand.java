@@ -31,6 +31,7 @@ public final class BenchCommand {
                 .addSubcommand(new BenchNode(context))
                 .addSubcommand(new BenchRollout(context))
                 .addSubcommand(new BenchMoney(context))
+                .addSubcommand(new BenchFullBlock(context))
                 .addSubcommand(new BenchWallet(context))
                 .addSubcommand(new BenchGrowth(context))
                 .addSubcommand(new BenchScale(context));

@@ -121,7 +121,7 @@ public final class SignedLoad implements AutoCloseable {
         while (accepted.size() < goal) {
             RpcSocket socket = next(idle);
             var _ =
-                    send(socket, nextBatch(), () -> {})
+                    send(socket, nextBatch(BATCH), () -> {})
                             .whenComplete((_, failure) -> {
                                 if (failure == null) {
                                     idle.add(socket);
@@ -142,13 +142,19 @@ public final class SignedLoad implements AutoCloseable {
 
     /** Sends at a fixed rate until the time or the payments run out. The first node reports finality. */
     public Overload offer(double rate, Duration time) throws InterruptedException, RpcException {
+        return offer(rate, time, BATCH);
+    }
+
+    /** Like {@link #offer(double, Duration)}, with this many payments in each batch. */
+    public Overload offer(double rate, Duration time, int batchSize)
+            throws InterruptedException, RpcException {
         sockets.getFirst().call(Calls.subscribeToFinality(List.of()));
         Queue<Double> finalMillis = new ConcurrentLinkedQueue<>();
         Queue<Double> busyMillis = new ConcurrentLinkedQueue<>();
         Semaphore answered = new Semaphore(0);
         long start = System.nanoTime();
         int sent = 0;
-        for (; sent < rate * time.toSeconds() && unsent.size() >= BATCH; sent += BATCH) {
+        for (; sent < rate * time.toSeconds() && unsent.size() >= batchSize; sent += batchSize) {
             long due = start + (long) (sent / rate * Duration.ofSeconds(1).toNanos());
             TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
             Consumer<Queue<Double>> note =
@@ -156,11 +162,11 @@ public final class SignedLoad implements AutoCloseable {
                         times.add(1_000 * Samples.secondsSince(due));
                         answered.release();
                     };
-            List<Signed> batch = nextBatch();
+            List<Signed> batch = nextBatch(batchSize);
             batch.forEach(payment -> whenFinal.put(payment.txid(), () -> note.accept(finalMillis)));
             var _ =
                     send(
-                            sockets.get(sent / BATCH % sockets.size()),
+                            sockets.get(sent / batchSize % sockets.size()),
                             batch,
                             () -> note.accept(busyMillis));
         }
@@ -170,8 +176,8 @@ public final class SignedLoad implements AutoCloseable {
         return new Overload(List.copyOf(finalMillis), List.copyOf(busyMillis));
     }
 
-    private List<Signed> nextBatch() {
-        return Stream.generate(unsent::remove).limit(BATCH).toList();
+    private List<Signed> nextBatch(int size) {
+        return Stream.generate(unsent::remove).limit(size).toList();
     }
 
     /** Completes when every payment is answered; exceptionally if any is rejected. */
