@@ -64,17 +64,32 @@ public final class CommitWriter {
 
     /** The rest of {@link #put}: the owner, location, spender and history indexes. */
     void putIndex(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
+        putOwners(changes);
+        putTransactions(block, 0, block.transactions().size(), spentOutputs(changes), pages);
+    }
+
+    /** The owner index of {@link #putIndex}. The changes of a block must be added in their order. */
+    void putOwners(List<UtxoChange> changes) {
+        changes.forEach(change -> putOwner(writes, change));
+    }
+
+    /** The other indexes of {@link #putIndex}, for the transactions in {@code [from, to)}. */
+    void putTransactions(
+            Block block, int from, int to, Map<OutPoint, Utxo> spent, Map<Hash, Long> pages) {
+        for (int at = from; at < to; at++) {
+            Hash txid = block.transactions().get(at).txid();
+            index.putWithHistory(writes, block, at, spent, Optional.ofNullable(pages.get(txid)));
+        }
+    }
+
+    static Map<OutPoint, Utxo> spentOutputs(List<UtxoChange> changes) {
         Map<OutPoint, Utxo> spent = new HashMap<>();
         for (UtxoChange change : changes) {
-            putOwner(writes, change);
             if (change instanceof UtxoChange.Spent(Utxo utxo)) {
                 spent.put(utxo.outpoint(), utxo);
             }
         }
-        for (int at = 0; at < block.transactions().size(); at++) {
-            Hash txid = block.transactions().get(at).txid();
-            index.putWithHistory(writes, block, at, spent, Optional.ofNullable(pages.get(txid)));
-        }
+        return spent;
     }
 
     /** Adds only UTXOs and their owner rows, for outputs whose blocks are unknown. */

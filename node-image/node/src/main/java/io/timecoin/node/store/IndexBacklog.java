@@ -12,13 +12,16 @@ import io.timecoin.node.crypto.Hash;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
 import io.timecoin.node.store.db.RowReader;
+import io.timecoin.node.store.db.RowWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Defers writing the index rows of the newest block. They are most of a block's rows and no vote needs them, so the
@@ -29,6 +32,9 @@ final class IndexBacklog {
     /** Minimum transaction count at which a block's index is worth a separate synced write. */
     static final int MIN_TRANSACTIONS = 16;
 
+    /** UTXO changes that one write indexes, in about 5 ms. The event loop's writes queue behind it. */
+    static final int CHANGES_PER_WRITE = 1_024;
+
     /** Key of the certificate pages of the head's transactions; present until the head is indexed. */
     static final Bytes KEY = Bytes.utf8("unindexed");
 
@@ -36,6 +42,39 @@ final class IndexBacklog {
     record Entry(Block block, List<UtxoChange> changes, Map<Hash, Long> pages) {
         boolean isLarge() {
             return block.transactions().size() >= MIN_TRANSACTIONS;
+        }
+
+        /**
+         * Returns the writes that index the block, in order. The last one deletes {@link #KEY}, so after a crash all
+         * are repeated, with the same result.
+         */
+        List<Consumer<RowWriter>> writes(TransactionIndex index) {
+            Map<OutPoint, Utxo> spent = CommitWriter.spentOutputs(changes);
+            int count = Math.max(1, Math.ceilDiv(changes.size(), CHANGES_PER_WRITE));
+            return IntStream.range(0, count)
+                    .<Consumer<RowWriter>>mapToObj(part ->
+                            writes -> {
+                                CommitWriter rows = new CommitWriter(index, writes);
+                                rows.putOwners(
+                                        changes.subList(
+                                                start(changes, part, count),
+                                                start(changes, part + 1, count)));
+                                rows.putTransactions(
+                                        block,
+                                        start(block.transactions(), part, count),
+                                        start(block.transactions(), part + 1, count),
+                                        spent,
+                                        pages);
+                                if (part == count - 1) {
+                                    writes.delete(Column.META, KEY);
+                                }
+                            })
+                    .toList();
+        }
+
+        /** Returns the index at which one of {@code count} equal parts of a list starts. */
+        private static int start(List<?> list, int part, int count) {
+            return Math.toIntExact((long) list.size() * part / count);
         }
 
         /** The value of {@link #KEY}. */
@@ -148,11 +187,7 @@ final class IndexBacklog {
     }
 
     private void write(Entry entry) {
-        database.write(writes -> {
-            new CommitWriter(new CompactIndex(database.rows()), writes)
-                    .putIndex(entry.block(), entry.changes(), entry.pages());
-            writes.delete(Column.META, KEY);
-        });
+        entry.writes(new CompactIndex(database.rows())).forEach(database::write);
     }
 
     /** Takes the database lock first: readers arrive holding it, and a pending close admits no new holder. */

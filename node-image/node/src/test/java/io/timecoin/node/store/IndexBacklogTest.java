@@ -7,14 +7,18 @@ import io.timecoin.node.core.event.Write;
 import io.timecoin.node.crypto.Bytes;
 import io.timecoin.node.store.db.Column;
 import io.timecoin.node.store.db.Database;
+import io.timecoin.node.store.db.RowWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +82,32 @@ class IndexBacklogTest {
             assertThat(answers(restarted)).isEqualTo(answers(reference));
         }
         assertThat(isUnindexed(killed)).isFalse();
+    }
+
+    @Test
+    void aLargeBlockIsIndexedInSeveralWritesAndAKillBetweenThemLosesNothing() throws IOException {
+        Write.Commit large =
+                payments.commit(
+                        Stream.generate(() -> payments.spend(List.of(payments.coin()), 7))
+                                .limit(IndexBacklog.CHANGES_PER_WRITE / 4)
+                                .toList());
+        write(List.of(large));
+        IndexBacklog.Entry entry =
+                new IndexBacklog.Entry(large.block().block(), large.changes(), Map.of());
+
+        for (int done = 1; done <= 2; done++) {
+            Path killed =
+                    Crash.copy(directory.resolve("data"), directory.resolve("killed-" + done));
+            try (Database database = Database.open(killed.resolve("chain"))) {
+                List<Consumer<RowWriter>> writes = entry.writes(new CompactIndex(database.rows()));
+                assertThat(writes).hasSize(3);
+                writes.subList(0, done).forEach(database::write);
+            }
+            assertThat(isUnindexed(killed)).isTrue();
+            try (ChainStore restarted = open(killed)) {
+                assertThat(answers(restarted)).isEqualTo(answers(reference));
+            }
+        }
     }
 
     @Test
