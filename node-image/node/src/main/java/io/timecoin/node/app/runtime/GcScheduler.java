@@ -1,12 +1,17 @@
 package io.timecoin.node.app.runtime;
 
 import io.timecoin.node.core.event.NodeReport;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Triggers a full GC when the heap has grown. Objects that live for a block or two are promoted to the old generation,
  * which the JVM collects only when the heap is full, so about 100 MB of garbage would stay resident. While payments
- * flow, it waits until the heap is two thirds full, because the pause delays them.
+ * flow, it waits until the heap is two thirds full, because the pause delays them. It then also waits a while after the
+ * block: all masternodes commit together, and payments stay instant only if a quorum does not pause together.
  */
 final class GcScheduler {
     /** Heap growth in bytes that triggers a GC on a busy node. */
@@ -15,29 +20,55 @@ final class GcScheduler {
     /** Heap growth in bytes that triggers a GC on an idle node, where the pause delays nothing. */
     static final long IDLE_THRESHOLD = 6L << 20;
 
+    /** The longest delay of a GC after a block: fifty pauses long, so that those of different nodes rarely overlap. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+
+    /** The delay is also less than the block interval divided by this. */
+    private static final int INTERVAL_DIVISOR = 3;
+
     /** Heap bytes above which payments accept a pause: with its default heap full, a node would use over 300 MB. */
     private final long nearlyFull;
 
     private final Runnable collector;
     private final Runnable releaseBuffers;
     private final LongSupplier heap;
+    private final LongSupplier nanoTime;
+    private final Supplier<Duration> delay;
     private long afterLast;
     private long afterLastAtRest;
     private boolean hadPayments;
+
+    /** When the postponed GC of a busy node is due. */
+    private OptionalLong due = OptionalLong.empty();
 
     /**
      * @param collector runs a full GC and returns the freed memory to the operating system
      * @param releaseBuffers releases other working memory when the node becomes idle
      * @param heap the committed heap in bytes
      * @param maxHeap the maximum heap in bytes
+     * @param delay how long after a block a busy node collects
      */
-    GcScheduler(Runnable collector, Runnable releaseBuffers, LongSupplier heap, long maxHeap) {
+    GcScheduler(
+            Runnable collector,
+            Runnable releaseBuffers,
+            LongSupplier heap,
+            long maxHeap,
+            LongSupplier nanoTime,
+            Supplier<Duration> delay) {
+        this.nanoTime = nanoTime;
+        this.delay = delay;
         this.nearlyFull = maxHeap / 3 * 2;
         this.releaseBuffers = releaseBuffers;
         this.collector = collector;
         this.heap = heap;
         afterLast = heap.getAsLong();
         afterLastAtRest = afterLast;
+    }
+
+    /** Returns a random delay that ends well before the next block's votes. */
+    static Duration randomDelay(Duration blockInterval) {
+        long bound = Math.min(MAX_DELAY.toNanos(), blockInterval.toNanos() / INTERVAL_DIVISOR);
+        return Duration.ofNanos(ThreadLocalRandom.current().nextLong(bound));
     }
 
     /** Considers a GC after a block, when the live set is smallest and no vote is due. */
@@ -53,11 +84,19 @@ final class GcScheduler {
     /** Records that a transaction or an output has changed. */
     void onPaymentActivity() {
         hadPayments = true;
+        collectIfDue();
     }
 
     private void collectUnderLoad() {
         hadPayments = false;
-        if (heap.getAsLong() > Math.max(nearlyFull, afterLast + BUSY_THRESHOLD)) {
+        if (heap.getAsLong() > Math.max(nearlyFull, afterLast + BUSY_THRESHOLD) && due.isEmpty()) {
+            due = OptionalLong.of(nanoTime.getAsLong() + delay.get().toNanos());
+        }
+        collectIfDue();
+    }
+
+    private void collectIfDue() {
+        if (due.isPresent() && nanoTime.getAsLong() - due.getAsLong() >= 0) {
             collect();
             // Forces the buffers to be released at the next idle block, however small the heap is.
             afterLastAtRest = 0;
@@ -79,6 +118,7 @@ final class GcScheduler {
     }
 
     private void collect() {
+        due = OptionalLong.empty();
         collector.run();
         afterLast = heap.getAsLong();
     }

@@ -156,7 +156,13 @@ public final class Node implements AutoCloseable {
                                         System::gc,
                                         store::releaseMemory,
                                         Runtime.getRuntime()::totalMemory,
-                                        Runtime.getRuntime().maxMemory())),
+                                        Runtime.getRuntime().maxMemory(),
+                                        clock::nanoTime,
+                                        () ->
+                                                GcScheduler.randomDelay(
+                                                        Duration.ofSeconds(
+                                                                setup.genesis()
+                                                                        .blockIntervalSeconds())))),
                         gateway.inbox(),
                         clock);
 

@@ -13,10 +13,13 @@ class GcSchedulerTest {
 
     private long alive = 10L << 20;
     private long heap = alive;
+    private long now;
+    private Duration delay = Duration.ZERO;
     private int collections;
     private int releases;
     private final GcScheduler gcScheduler =
-            new GcScheduler(this::collect, () -> releases++, () -> heap, MAX_HEAP);
+            new GcScheduler(
+                    this::collect, () -> releases++, () -> heap, MAX_HEAP, () -> now, () -> delay);
 
     @Test
     void nothingIsCollectedUntilABlockComesWithoutPayments() {
@@ -51,6 +54,21 @@ class GcSchedulerTest {
         blockWithPayments();
         blockWithPayments();
 
+        assertThat(collections).isOne();
+    }
+
+    @Test
+    void aBusyNodeCollectsWithTheFirstPaymentAfterItsDelay() {
+        delay = Duration.ofSeconds(3);
+        heap = NEARLY_FULL + 1;
+        blockWithPayments();
+        now += delay.toNanos() - 1;
+        gcScheduler.onPaymentActivity();
+        assertThat(collections).isZero();
+
+        now++;
+        gcScheduler.onPaymentActivity();
+        gcScheduler.onPaymentActivity();
         assertThat(collections).isOne();
     }
 
