@@ -12,10 +12,10 @@ import io.timecoin.node.step.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Periodically rebroadcasts pending transactions and their finality certificates (the approvals of a quorum), and finds
@@ -77,7 +77,9 @@ final class Rebroadcaster {
      * @param lastPause when approvals were last paused
      */
     List<PendingTransaction> expired(Instant lastPause) {
-        return pool.all().stream().filter(pending -> isExpired(pending, lastPause)).toList();
+        return pool.uncertified().stream()
+                .filter(pending -> isExpired(pending, lastPause))
+                .toList();
     }
 
     /**
@@ -90,9 +92,9 @@ final class Rebroadcaster {
     List<Hash> relay(Consumer<PendingTransaction> due) {
         int share = Math.clamp(MAX_CERTIFIED_PER_ROUND / chain.members().size(), 1, LIMIT);
         List<PendingTransaction> repeated =
-                new ArrayList<>(leastRecentlySent(PendingTransaction::isCertified, share));
+                new ArrayList<>(leastRecentlySent(pool.certified(), share));
         List<PendingTransaction> relayed =
-                withinLimit(leastRecentlySent(pending -> !pending.isCertified(), LIMIT));
+                withinLimit(leastRecentlySent(pool.uncertified(), LIMIT));
         repeated.addAll(relayed);
         repeated.forEach(pending -> pending.sent(step.now()));
         List<Hash> approved =
@@ -110,10 +112,8 @@ final class Rebroadcaster {
     /** Broadcasts certificates of ended sets to peers that may lack them, least recently sent first. */
     void broadcastOldCertificates() {
         withinLimit(
-                        pool.all().stream()
-                                .filter(pending ->
-                                        !pending.isCertified()
-                                                && isDue(pending.certificateSentAt()))
+                        pool.uncertified().stream()
+                                .filter(pending -> isDue(pending.certificateSentAt()))
                                 .filter(PendingTransaction::isFinal)
                                 .sorted(Comparator.comparing(PendingTransaction::certificateSentAt))
                                 .limit(MAX_OLD_CERTIFICATES_PER_ROUND)
@@ -133,9 +133,10 @@ final class Rebroadcaster {
     }
 
     private List<PendingTransaction> leastRecentlySent(
-            Predicate<PendingTransaction> kind, int limit) {
-        return pool.all().stream()
-                .filter(pending -> kind.test(pending) && isDue(pending.sentAt()))
+            Collection<PendingTransaction> among, int limit) {
+        Instant latest = step.now().minus(RESEND_AFTER);
+        return among.stream()
+                .filter(pending -> !pending.sentAt().isAfter(latest))
                 .sorted(Comparator.comparing(PendingTransaction::sentAt))
                 .limit(limit)
                 .toList();

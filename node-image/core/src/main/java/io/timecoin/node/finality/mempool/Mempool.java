@@ -58,6 +58,7 @@ public final class Mempool {
     private final Map<OutPoint, PendingTransaction> spenders = new LinkedHashMap<>();
     private final Map<Hash, Set<PendingTransaction>> children = new LinkedHashMap<>();
     private final Map<Hash, PendingTransaction> certified = new LinkedHashMap<>();
+    private final Map<Hash, PendingTransaction> uncertified = new LinkedHashMap<>();
     private final Map<PublicKey, Integer> uncertifiedOf = new LinkedHashMap<>();
     private final Set<PendingTransaction> largeCertified = new LinkedHashSet<>();
     private final Map<PublicKey, Integer> voterNumbers = new TreeMap<>();
@@ -93,6 +94,11 @@ public final class Mempool {
     /** Returns the certified transactions in certification order, so parents come first. */
     public Collection<PendingTransaction> certified() {
         return certified.values();
+    }
+
+    /** Returns the other transactions in arrival order. They are few, even if the mempool is full. */
+    public Collection<PendingTransaction> uncertified() {
+        return uncertified.values();
     }
 
     public MempoolSize size() {
@@ -182,6 +188,7 @@ public final class Mempool {
 
     public void add(PendingTransaction pending) {
         all.put(pending.txid(), pending);
+        uncertified.put(pending.txid(), pending);
         bytes += pending.bytes();
         uncertifiedOf.merge(pending.owner(), 1, Integer::sum);
         for (OutPoint outpoint : pending.transaction().spends()) {
@@ -194,6 +201,7 @@ public final class Mempool {
     /** Records that the transaction has just been certified. */
     public void certified(PendingTransaction pending) {
         certified.put(pending.txid(), pending);
+        uncertified.remove(pending.txid());
         certifiedBytes += pending.bytes();
         if (pending.bytes() > LARGE_BYTES) {
             largeCertified.add(pending);
@@ -207,6 +215,8 @@ public final class Mempool {
                 .values()
                 .forEach(pending -> uncertifiedOf.merge(pending.owner(), 1, Integer::sum));
         certified.clear();
+        uncertified.clear();
+        uncertified.putAll(all);
         largeCertified.clear();
         voterNumbers.clear();
         certifiedBytes = 0;
@@ -220,6 +230,7 @@ public final class Mempool {
             certifiedBytes -= pending.bytes();
             largeCertified.remove(pending);
         } else {
+            uncertified.remove(pending.txid());
             releaseOwnerQuota(pending.owner());
         }
         for (OutPoint outpoint : pending.transaction().spends()) {
